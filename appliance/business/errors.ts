@@ -8,16 +8,6 @@ export const businessErrors = defineErrors({
     retryable: false,
     page: { zh: '请求参数无效（{message}）。请更正后重试。' },
   },
-  CHAT_SETTINGS_CHANGED: {
-    message: 'the web chat settings were changed by another user',
-    action: 'Reload them and make your change again.',
-    retryable: false,
-    status: 409,
-    page: {
-      en: 'Another user has changed the web chat settings. Reload the page and make your change again.',
-      zh: '其他用户已修改在线咨询设置。请刷新页面后重新修改。',
-    },
-  },
   CHAT_BUSY: {
     message: 'the business process is overloaded, and has not stored the chat message',
     action: 'None: the widget repeats the request.',
@@ -98,15 +88,6 @@ export const businessErrors = defineErrors({
       zh: '无法导入。请检查文件是否未压缩且与接口类型一致、导出时间是否正确，以及本节点是否在用。（{message}）',
     },
     note: 'A bulk load has the wrong format, interface, export time or node.',
-  },
-  HIS_CONFIG_CHANGED: {
-    message: 'the interfaces were changed by another user',
-    action: 'Reload them and make your change again.',
-    retryable: false,
-    page: {
-      en: 'Another user has changed the interfaces. Close this dialog and make your change again.',
-      zh: '接口已被其他用户修改。请关闭对话框后重新修改。',
-    },
   },
   HIS_NO_SUCH_INTERFACE: {
     message: 'the interface "{id}" does not exist',
@@ -209,26 +190,6 @@ export const businessErrors = defineErrors({
     status: 404,
     page: { en: 'This message no longer exists.', zh: '这条短信已不存在。' },
   },
-  SMS_SETTINGS_CHANGED: {
-    message: 'the SMS settings were changed by another user',
-    action: 'Reload them and make your change again.',
-    retryable: false,
-    status: 409,
-    page: {
-      en: 'Another user has changed the SMS settings. Reload the page and make your change again.',
-      zh: '其他用户已修改短信设置。请刷新页面后重新修改。',
-    },
-  },
-  SURGE_PLAN_CHANGED: {
-    message: 'the surge plan was changed by another user',
-    action: 'Reload it and make your change again.',
-    retryable: false,
-    status: 409,
-    page: {
-      en: 'Another user has changed the surge plan. Reload the page and make your change again.',
-      zh: '其他用户已修改高峰预案。请刷新页面后重新修改。',
-    },
-  },
   SURGE_NOT_SERVING: {
     message: 'this node is on standby or isolated, so it cannot start or end the surge plan',
     action: 'Open the panel of the site that serves the hospital.',
@@ -237,16 +198,6 @@ export const businessErrors = defineErrors({
     page: {
       en: 'This node is on standby or isolated. Open the panel of the site that serves the hospital.',
       zh: '本节点处于待命或隔离状态。请打开正在提供服务的站点的面板。',
-    },
-  },
-  SURVEY_SETTINGS_CHANGED: {
-    message: 'the survey settings were changed by another user',
-    action: 'Reload them and make your change again.',
-    retryable: false,
-    status: 409,
-    page: {
-      en: 'Another user has changed the survey settings. Reload the page and make your change again.',
-      zh: '其他用户已修改调查设置。请刷新页面后重新修改。',
     },
   },
   SURVEY_SERVICE_FAILED: {

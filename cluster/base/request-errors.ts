@@ -24,8 +24,8 @@ export const requestErrors = defineErrors({
     retryable: false,
     status: 409,
     page: {
-      en: 'Another user has just changed this. Review the latest version and try again.',
-      zh: '数据已被其他用户修改，请查看最新内容后重试。',
+      en: 'Another user has just changed this, so your change was not saved. Copy any input that you want to keep, reload the page and make the change again.',
+      zh: '数据已被其他用户修改，您的修改未保存。请先复制需要保留的内容，再刷新页面并重新修改。',
     },
   },
 });

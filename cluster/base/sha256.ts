@@ -11,3 +11,8 @@ export async function hashFile(path: string): Promise<string> {
   for await (const chunk of createReadStream(path, { highWaterMark: 1 << 20 })) hash.update(chunk as Buffer);
   return hash.digest('hex');
 }
+
+/** Returns what a form sends back to show which settings it has edited. It is not keyed, so `settings` must hold no secret. */
+export function revisionOf(settings: unknown): string {
+  return settings === undefined ? '' : sha256Of(JSON.stringify(settings)).slice(0, 16);
+}

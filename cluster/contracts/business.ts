@@ -276,7 +276,7 @@ export const HIS_CONTRACT = {
    * Adds or replaces the interface with the ID in `config`. A secret that is absent is kept, unless the address of the
    * other system has changed; an empty one is removed. Other nodes apply the change within 5 s.
    * @param version The version that was edited. If it is given and no longer active, nothing is saved.
-   * @throws CONFIG_INVALID with `problems` whose paths are relative to `config`, HIS_CONFIG_CHANGED
+   * @throws CONFIG_INVALID with `problems` whose paths are relative to `config`, PANEL_CONFLICT
    */
   putInterface: method({
     config: anyValue,

@@ -7,6 +7,8 @@ export interface SettingsStatus {
   readonly isManaged: boolean;
   /** By name, without secrets. A setting is absent if it was never made, and null if it was removed. */
   readonly shown: Readonly<Record<string, unknown>>;
+  /** By name. It changes with each save, also of a secret. */
+  readonly revisions: Readonly<Record<string, string>>;
   /** The machines that do not answer, or have not applied these settings yet. */
   readonly waiting: readonly { readonly hostId: string; readonly problem?: string }[];
 }
@@ -32,6 +34,8 @@ export const SITE_SETTINGS_CONTRACT = {
     readonly made: MadeSettings;
     readonly failingHostIds: readonly string[];
   }>(),
+  /** Returns the revision of a setting, after fetching any change from the other nodes that answer. */
+  settingRevision: method({ name: text(32) }).returns<string>(),
   /** Tests a value, and changes nothing. */
   checkSetting: method(change).returns<{ readonly shown: unknown }>(),
   /** Tests and saves a value. `readSettings` shows when the machines have applied it. */

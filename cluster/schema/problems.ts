@@ -28,15 +28,10 @@ export type ConfigKind =
   | 'settings'
   | 'devices'
   | 'interface'
-  | 'flows'
-  | 'models'
-  | 'chat'
-  | 'surge'
-  | 'signing'
-  | 'survey'
-  | 'SMS';
+  | 'flows';
 
-export function invalidConfig(config: ConfigKind, problems: readonly Problem[]): OperatingError {
+/** @param config A `ConfigKind`, or the kind of a feature's settings. */
+export function invalidConfig(config: string, problems: readonly Problem[]): OperatingError {
   const list = problems.map((problem) => `  ${describeProblem(problem)}`).join('\n');
   return configErrors.CONFIG_INVALID({ config, count: problems.length, list, problems });
 }

@@ -14,6 +14,7 @@ import type {
   SettingsStatus,
   SiteSettingsContract,
 } from '#cluster/contracts/site-settings.js';
+import type { Site } from '#firmware-config/derive/site-nodes.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { opsErrors } from '../errors.js';
 import { getFullState, stateFile } from './state-files.js';
@@ -46,6 +47,10 @@ export class SettingsService {
     return {
       readSettings: ({ names }) => this.#status(names),
       reviewSettings: ({ names }) => this.#review(names),
+      settingRevision: async ({ name }) => {
+        await this.#fetchFrom((await getFullState(node)).site);
+        return stampOf(await readSettings(node), name);
+      },
       checkSetting: async ({ name, value }) => ({ shown: (await this.#accept(name, value)).shown }),
       // `maintain` applies it, which leaves the panel time to answer before it may be restarted.
       changeSetting: ({ name, value: input }) =>
@@ -75,17 +80,21 @@ export class SettingsService {
   /** Call it every few seconds. */
   async maintain(): Promise<void> {
     const { node, startApply, clock } = this.#options;
-    const { nodes } = (await stateFile(node).get()).site;
+    const { site } = await stateFile(node).get();
     // A separate vault host is not among the nodes.
-    if (!nodes.some(({ id }) => id === node.nodeId)) return;
-    const sources = nodes.filter(({ id, role }) => role === 'full' && id !== node.nodeId);
-    await Promise.allSettled(sources.map(({ id }) => this.#fetch(id)));
+    if (!site.nodes.some(({ id }) => id === node.nodeId)) return;
+    await this.#fetchFrom(site);
     const [settings, applied] = [await readSettings(node), await readApplied(node)];
     const isNew = Object.keys(settings).some((name) => applied[name]?.stamp !== stampOf(settings, name));
     const hasFailed = Object.values(applied).some(({ problem }) => problem !== undefined);
     if (!isNew && !(hasFailed && clock.monotonicMs() - this.#startedMs >= MINUTE_MS)) return;
     this.#startedMs = clock.monotonicMs();
     await startApply();
+  }
+
+  async #fetchFrom({ nodes }: Site): Promise<void> {
+    const sources = nodes.filter(({ id, role }) => role === 'full' && id !== this.#options.node.nodeId);
+    await Promise.allSettled(sources.map(({ id }) => this.#fetch(id)));
   }
 
   async #fetch(hostId: string): Promise<void> {
@@ -127,7 +136,7 @@ export class SettingsService {
   async #status(names: readonly string[]): Promise<SettingsStatus> {
     const { node, loadKinds, clock } = this.#options;
     const state = await stateFile(node).find();
-    if (state === undefined) return { isManaged: false, shown: {}, waiting: [] };
+    if (state === undefined) return { isManaged: false, shown: {}, revisions: {}, waiting: [] };
     const shown: Record<string, unknown> = {};
     const [settings, kinds] = [await readSettings(node), await loadKinds()];
     for (const name of names) {
@@ -137,7 +146,8 @@ export class SettingsService {
       else shown[name] = value === null ? null : kind?.show(value);
     }
     const waiting = await Promise.all(state.site.nodes.map(({ id }) => this.#findWaiting(id, names)));
-    return { isManaged: true, shown, waiting: waiting.flat() };
+    const revisions = Object.fromEntries(names.map((name) => [name, stampOf(settings, name)]));
+    return { isManaged: true, shown, revisions, waiting: waiting.flat() };
   }
 
   async #review(names: readonly string[]): Promise<{ made: MadeSettings; failingHostIds: string[] }> {

@@ -20,6 +20,7 @@ import { securityOf } from './access.js';
 import { findShapeProblem } from './body-shape.js';
 import { ErrorResponse, type Access, type Endpoint, type Priority } from './endpoint.js';
 import { priorityOf, type Overload } from './overload.js';
+import { saveUnlessChanged } from './save-unless-changed.js';
 import { addWebhook } from './webhook.js';
 import type { SettingsView } from '../site-state/settings-view.js';
 import type { Identity, Session } from '../auth/identity.js';
@@ -129,8 +130,19 @@ const jobHeaders = Type.Object({
   'x-wardline-job': Type.Optional(Type.String({ pattern: '^[A-Za-z0-9_-]{1,64}$' })),
 });
 
-function headersOf(method: string, { isJob, isWebhook }: Endpoint): { readonly headers?: object } {
+const revisionHeaders = Type.Object({
+  ...changeHeaders.properties,
+  'x-wardline-revision': Type.Optional(
+    Type.String({
+      description: 'The `revision` that was read. If the settings have changed since, nothing is saved.',
+    }),
+  ),
+});
+
+function headersOf(method: string, endpoint: Endpoint): { readonly headers?: object } {
+  const { isJob, isWebhook } = endpoint;
   if (isWebhook) return {};
+  if ('revision' in endpoint) return { headers: revisionHeaders };
   if (isJob !== true) return method === 'GET' ? {} : { headers: changeHeaders };
   return {
     headers:
@@ -184,7 +196,7 @@ function readNumbers(part: unknown, schema: Endpoint['query']): void {
   }
 }
 
-type RegistryParts = Pick<RouteParts, 'identity' | 'overload' | 'store' | 'userJobs'>;
+type RegistryParts = Pick<RouteParts, 'clock' | 'identity' | 'overload' | 'store' | 'userJobs'>;
 
 export class RouteRegistry {
   readonly #server: FastifyInstance;
@@ -224,12 +236,28 @@ export class RouteRegistry {
         done(problem === undefined ? undefined : requestErrors.PANEL_BAD_REQUEST({ problem }));
       },
       handler: (_request, reply) => {
-        const work = () => endpoint.handle(this.#requestOf(key, endpoint, reply, given));
+        const work = () => this.#handle(url, endpoint, this.#requestOf(key, endpoint, reply, given));
         return priority === 'essential' ? work() : this.#inTurn(priority, reply, work);
       },
     };
     if (endpoint.isWebhook) addWebhook(this.#server, options);
     else this.#server.route(options);
+  }
+
+  #handle<Parts, State>(
+    url: string,
+    { handle, revision }: Route<Parts, State>,
+    given: Parameters<typeof handle>[0],
+  ): unknown {
+    const edited = given.request.headers['x-wardline-revision'];
+    if (revision === undefined || typeof edited !== 'string') return handle(given);
+    const params = Object.values(given.params ?? {}).map((value) => encodeURIComponent(String(value)));
+    return saveUnlessChanged(this.#parts, {
+      form: [url, ...params].join('/'),
+      edited,
+      readRevision: () => revision(given),
+      save: () => handle(given),
+    });
   }
 
   /** Only the handler holds a slot, so a client gains none by sending or reading slowly. */

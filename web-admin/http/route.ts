@@ -61,6 +61,7 @@ export interface Route<
   readonly query: Query;
   readonly body: Body;
   readonly response: Response;
+  readonly revision?: (request: Given<Parts, State> & RouteRequest) => Promise<string>;
   readonly handle: (request: Given<Parts, State> & RouteRequest) => unknown;
 }
 
@@ -73,6 +74,7 @@ type Declare<Parts, State> = <
   Query extends Schema = undefined,
   Body extends Schema = undefined,
   Response extends Schema = undefined,
+  Revision extends string = never,
 >(
   route: Description & {
     readonly params?: Params;
@@ -80,11 +82,19 @@ type Declare<Parts, State> = <
     readonly body?: Body;
     /** If it is omitted, the handler returns nothing and the response is `{ done: true }`. */
     readonly response?: Response;
+    /**
+     * For a route that replaces settings which have no version of their own. Returns the revision of the saved ones, as
+     * their GET route does. A request that names another one is refused (save-unless-changed.ts).
+     */
+    readonly revision?: (
+      request: NoInfer<Given<Parts, State> & RouteRequest<ValueOf<Params>, ValueOf<Query>, ValueOf<Body>>>,
+    ) => Promise<Revision>;
     readonly handle: NoInfer<
       Handler<Given<Parts, State> & RouteRequest<ValueOf<Params>, ValueOf<Query>, ValueOf<Body>>, Response>
     >;
   },
-) => Route<Parts, State, Params, Query, Body, Response extends TSchema ? Response : typeof Done>;
+) => Route<Parts, State, Params, Query, Body, Response extends TSchema ? Response : typeof Done> &
+  ([Revision] extends [never] ? unknown : { readonly revision: object });
 
 function withDefaultResponse(route: {
   readonly response?: Schema;

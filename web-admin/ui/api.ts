@@ -1,5 +1,5 @@
 /** Client for the panel API. Routes, inputs and responses are typed by the contract. */
-import type { ApiResponse, Body, ContractKey, Params, Query } from '../http/contract.ts';
+import type { ApiResponse, Body, Contract, ContractKey, Params, Query } from '../http/contract.ts';
 import type { ErrorBody } from '../http/endpoint.ts';
 import { countBusyRequest } from './busy-requests.ts';
 import { addJob, removeJob, showJob } from './running-jobs.ts';
@@ -27,12 +27,15 @@ export function toApiError(error: unknown): ApiError {
 type Given<Part extends string, Value> = [Value] extends [undefined] ? object : Record<Part, Value>;
 export type Input<K extends ContractKey> = Given<'params', Params<K>> &
   Given<'query', Query<K>> &
-  Given<'body', Body<K>>;
+  Given<'body', Body<K>> &
+  (Contract[K] extends { readonly revision: object } ? { readonly revision: string } : object);
 
 export interface AnyInput {
   readonly params?: Readonly<Record<string, unknown>>;
   readonly query?: Readonly<Record<string, unknown>>;
   readonly body?: unknown;
+  /** That of the settings which a form has loaded. */
+  readonly revision?: string;
 }
 
 const REQUEST_TIMEOUT_MS = 15_000;
@@ -110,7 +113,7 @@ async function sendOnce(
   jobId?: string,
 ): Promise<Response> {
   const [method = 'GET', path = ''] = key.split(' ');
-  const { body } = given;
+  const { body, revision } = given;
   const isSound = body instanceof Uint8Array;
   let response: Response;
   try {
@@ -121,6 +124,7 @@ async function sendOnce(
       headers: {
         'x-wardline': '1',
         ...(jobId === undefined ? {} : { 'x-wardline-job': jobId }),
+        ...(revision === undefined ? {} : { 'x-wardline-revision': revision }),
         ...(toleratesLag() ? { 'x-wardline-read': 'replica' } : {}),
         ...(body === undefined ? {} : { 'content-type': isSound ? 'audio/wav' : 'application/json' }),
       },

@@ -10,7 +10,9 @@ import { useLeaveWarning } from './leave-warning.ts';
 interface FrameProps<T extends object> {
   readonly title: string;
   readonly initial?: Partial<T>;
-  readonly send: (values: T) => Promise<unknown>;
+  /** That of the settings from which `initial` is taken. `send` gets the one with which the dialog was opened. */
+  readonly revision?: string | undefined;
+  readonly send: (values: T, revision: string) => Promise<unknown>;
   /** For a change that needs an approval: the name under which the browser keeps the input until then. */
   readonly draft?: string;
   /** Closes the dialog. Also called after a successful save. */
@@ -59,8 +61,11 @@ export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
   const [own] = Form.useForm<T>();
   const form = props.form ?? own;
   const { isBusy, notice, send, onValuesChange } = useGuardedSubmission(form);
-  const save = (values: T): Promise<unknown> =>
-    draft === undefined ? props.send(values) : keepUntilApproved(draft, initial, values, props.send(values));
+  const [revision = ''] = useState(props.revision);
+  const save = (values: T): Promise<unknown> => {
+    const request = props.send(values, revision);
+    return draft === undefined ? request : keepUntilApproved(draft, initial, values, request);
+  };
   return (
     <Modal
       open
@@ -109,7 +114,12 @@ interface PageFormProps<T extends object> {
   /** Prefix of the fields' IDs, which must be unique on the page. */
   readonly name: string;
   readonly initial: object;
-  readonly save: (values: T) => Promise<unknown>;
+  /** That of the settings from which `initial` is taken. */
+  readonly version: number;
+  /** Sends the version that the fields were filled from, and returns the new one. */
+  readonly save: (values: T, version: number) => Promise<{ readonly version: number }>;
+  /** Called after a successful save. */
+  readonly reload: () => Promise<unknown>;
   readonly savedText: string;
   /** If false, the fields are disabled and there are no buttons. */
   readonly mayEdit?: boolean;
@@ -121,10 +131,22 @@ interface PageFormProps<T extends object> {
 
 /** A form for settings that is part of a page. */
 export function PageForm<T extends object>(props: PageFormProps<T>): ReactNode {
-  const { name, initial, save, savedText, mayEdit = true, extra, children } = props;
+  const { name, initial, version, save, reload, savedText, mayEdit = true, extra, children } = props;
   const t = useTexts();
   const [form] = Form.useForm(props.form);
   const { isBusy, notice, send, onValuesChange } = useGuardedSubmission(form);
+  // The fields keep their values when the settings are reloaded, so the form must keep their version too. It moves on to
+  // a later version only if that has changed none of its fields, as after a save in another tab of the page.
+  const [edited, setEdited] = useState(version);
+  const [loaded] = useState(new Map<number, object>());
+  loaded.set(version, initial);
+  const submit = async (values: T): Promise<void> => {
+    const textOf = (settings: object = {}): string =>
+      JSON.stringify(Object.keys(values).map((field): unknown => Reflect.get(settings, field)));
+    const isUnchanged = loaded.has(edited) && textOf(loaded.get(edited)) === textOf(initial);
+    setEdited((await save(values, isUnchanged ? version : edited)).version);
+    await reload();
+  };
   return (
     <Form
       name={name}
@@ -133,7 +155,7 @@ export function PageForm<T extends object>(props: PageFormProps<T>): ReactNode {
       disabled={!mayEdit}
       initialValues={initial}
       onValuesChange={onValuesChange}
-      onFinish={(values) => send(() => save(values), savedText)}
+      onFinish={(values) => send(() => submit(values), savedText)}
     >
       {children}
       {notice}

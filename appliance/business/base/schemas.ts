@@ -27,6 +27,9 @@ export const flag = Type.Boolean({ description: requestHints.boolean.en });
 /** An object schema with unchecked content, for shapes defined by another standard or internal to the nodes. */
 export const opaqueObject = <T>() => Type.Unsafe<T>({ type: 'object', additionalProperties: true });
 
+/** The response to `editedSettings`. A form that stays open sends this version with its next save. */
+export const SavedVersion = Type.Object({ version: Type.Integer() });
+
 /** The request that replaces versioned settings. */
 export function editedSettings<Properties extends TProperties>({ properties }: TObject<Properties>) {
   const description = requestHints.settingsVersion.en;

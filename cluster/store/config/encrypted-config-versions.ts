@@ -4,20 +4,11 @@
  */
 import type { DataKeyPort } from '../data-key-port.js';
 import type { ConfigVersionsPort, StoredConfig } from './config-versions-port.js';
-import { CONFIG_FIELD as FIELD, ProvenSettings, type SettingsVersions } from './proven-settings.js';
-import type { RqliteConfigVersions } from './rqlite-config-versions.js';
+import { CONFIG_FIELD as FIELD } from './proven-settings.js';
 
 /** A non-empty list of caller rules. A rule contains no brackets. */
 const CALLER_RULES = /"callers":\s*\[\s*\{[^\]]*\]/;
 const ENCRYPTED_CALLER_RULES = /"callers":"(enc:[^"]+)"/;
-
-/** Returns the versions of a feature's settings, which are encrypted and proven. */
-export function encryptedConfigVersions(
-  versions: RqliteConfigVersions,
-  dataKey: DataKeyPort,
-): SettingsVersions {
-  return new ProvenSettings(versions, dataKey);
-}
 
 /** Encrypts the whole text, for a config of call control that holds passwords. */
 export function withEncryptedText(versions: ConfigVersionsPort, dataKey: DataKeyPort): ConfigVersionsPort {

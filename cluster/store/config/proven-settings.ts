@@ -60,7 +60,7 @@ function refuse(dataKey: DataKeyPort, kind: string): Error {
 }
 
 /**
- * Reads the active text from the leader or else the replica, for a feature that keeps no copy. It cannot tell a replayed
+ * Reads the active version from the leader or else the replica, for a feature that keeps no copy. It cannot tell a replayed
  * or deleted version, which applies until a panel has written the latest one back.
  * @throws DATA_KEY_..., STORE_...
  */
@@ -68,13 +68,13 @@ export async function findSettings(
   store: Store,
   dataKey: DataKeyPort,
   kind: string,
-): Promise<string | undefined> {
+): Promise<Pick<StoredConfig, 'version' | 'json'> | undefined> {
   const sql = 'SELECT * FROM config_versions WHERE kind = ? AND is_active = 1';
   const [row] = await store.readLatest([sql, kind]);
   if (row === undefined) return undefined;
   const proven = findProvenText(dataKey, kind, { json: row.json, proof: String(row.proof) });
   if (proven === undefined) throw refuse(dataKey, kind);
-  return proven.json;
+  return { version: row.version, json: proven.json };
 }
 
 /**
@@ -109,14 +109,14 @@ export class ProvenSettings implements SettingsVersions {
 
   change(
     kind: string,
-    change: (json: string | undefined) => string | Promise<string>,
+    change: (json: string | undefined, version: number) => string | Promise<string>,
     changedBy: string,
   ): Promise<ConfigVersion> {
     const known = this.#latest.get(kind);
     const rewrite = async (stored: (StoredConfig & ConfigText) | undefined): Promise<ConfigText> => {
       const before = this.#confirm(kind, stored, known);
       // Removing the indentation halves the size.
-      const json = JSON.stringify(JSON.parse(await change(before?.json)));
+      const json = JSON.stringify(JSON.parse(await change(before?.json, before?.version ?? 0)));
       const sequence = Math.max(this.#versions.wallMs(), (before?.sequence ?? 0) + 1);
       return proveSettings(this.#dataKey, kind, { json, sequence });
     };

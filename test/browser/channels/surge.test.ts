@@ -1,4 +1,5 @@
 /** The surge plan's page and its banner on the wall board, in a browser against an in-memory panel. */
+import type { Route } from 'playwright-core';
 import { outboundIdOf } from '#appliance/business/channels/dialer/outbound-calls.js';
 import { smsIdOf } from '#appliance/business/channels/sms/sms-rows.js';
 import { readSurgePlan } from '#appliance/business/channels/surge/index.js';
@@ -115,7 +116,48 @@ spec('the surge plan in the panel', { deadlineMs: 120_000 }, (it, before) => {
     await page.getByRole('button', { name: 'Save' }).click();
     await page.getByText('The surge plan is saved.').waitFor();
     const { callbackAfterSeconds, ...plan } = PLAN;
-    assert.equal(await readSurgePlan(serviceContextOf(pages.panel.parts, 'UTC')), { version: 2, plan });
+    assert.equal(await readSurgePlan(serviceContextOf(pages.panel.parts, 'UTC')), {
+      version: 2,
+      settings: plan,
+    });
+  });
+
+  it("keeps the input and says what to do after another user's save, although it has reloaded the plan", async () => {
+    const { page, panel } = pages;
+    const readPlan = async () => (await readSurgePlan(serviceContextOf(panel.parts, 'UTC'))).settings;
+    const others = { ...PLAN, waitSeconds: 240 };
+    for (const [language, tab, message] of [
+      ['zh', '预案', /您的修改未保存.*刷新页面/],
+      ['en', 'Plan', /your change was not saved.*reload the page/],
+    ] as const) {
+      await storeSettings(panel, 'surge', PLAN);
+      await pages.setLanguage(language);
+      await page.getByRole('tab', { name: tab }).click();
+      const waiting = page.locator('#surge_waitingMin');
+      const save = async (text: string): Promise<void> => {
+        await waiting.fill(text);
+        await pages.submit('**/api/surge/plan', () => page.locator('form#surge [type=submit]').click());
+      };
+      await save('6');
+      // The other user saves between this form's second save and the reload that follows it.
+      let requests = 0;
+      const intervene = async (route: Route): Promise<void> => {
+        requests += 1;
+        if (requests === 2) {
+          assert.is((await readPlan()).waitingMin, 7);
+          await storeSettings(panel, 'surge', others);
+        }
+        await route.fallback();
+      };
+      await page.route('**/api/surge/plan', intervene, { times: 2 });
+      await save('7');
+      await save('8');
+      await page.getByText(message).waitFor();
+      assert.equal([await waiting.inputValue(), await readPlan()], ['8', others]);
+    }
+    // Otherwise the page would ask before the next test leaves it.
+    await page.reload();
+    await page.getByRole('tab', { name: 'Plan' }).waitFor();
   });
 
   it('shows a banner on the wall board', async () => {

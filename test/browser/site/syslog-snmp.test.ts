@@ -9,7 +9,7 @@ spec('syslog, SNMP and the end of support in the browser', { deadlineMs: 120_000
     t.defer(() => pages.close());
     const { page, panel } = pages;
     const syslog = { host: 'logs.example', port: 6514, caCertificate: '' };
-    panel.answers.set('readSettings', { isManaged: true, shown: { syslog }, waiting: [] });
+    panel.answers.set('readSettings', { isManaged: true, shown: { syslog }, revisions: {}, waiting: [] });
     panel.answers.set('monitoringStatus', { isSnmpInstalled: true });
     panel.answers.set('inspectHost', {
       versions: { debian: '12.13', node: 'v24.16.0', wardline: '1.3.0' },

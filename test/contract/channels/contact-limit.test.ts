@@ -33,7 +33,7 @@ async function open(t: TestContext, perDay: number, perWeek = 20) {
     clock,
     log,
   });
-  if (perDay > 0) await saveContactLimit(context, { perDay, perWeek }, 'test');
+  if (perDay > 0) await saveContactLimit(context, { settings: { perDay, perWeek }, version: 0, by: 'test' });
   return { scene, context };
 }
 
@@ -120,7 +120,7 @@ spec('the contact limit', { deadlineMs: 40_000 }, (it, before) => {
     const patient = { id: 'P1', name: '王珅', birth: '19500517', number: NUMBER.slice(3) };
     const manager = await plans.user('dutyManager');
     const remind = () => scene.start({ kind: 'list', smsText: '请复诊', validHours: 2 }, [NUMBER]);
-    await manager('contact-limit', { perDay: 3, perWeek: 3 });
+    await manager('contact-limit', { perDay: 3, perWeek: 3, version: 0 });
     await plans.approve({ channels: ['link'], days: [0, 1] });
     await plans.sendAdt('A03', patient);
     await plans.untilToken(patient);
@@ -155,16 +155,16 @@ spec('the contact limit', { deadlineMs: 40_000 }, (it, before) => {
 
   it('starts from a lower SMS limit of an upgraded site, and refuses a week below a day', async (t) => {
     const { scene, context } = await open(t, 0);
-    assert.equal(await readContactLimit(context), { perDay: 5, perWeek: 20 });
+    assert.equal(await readContactLimit(context), { perDay: 5, perWeek: 20, version: 0 });
     const { settings, version } = await readSmsSettings(scene.site.a.admin);
     await saveSmsSettings(scene.site.a.admin, {
       settings: { ...settings, perNumberPerDay: 2 },
       version,
       by: 'test',
     });
-    assert.equal(await readContactLimit(context), { perDay: 2, perWeek: 20 });
+    assert.equal(await readContactLimit(context), { perDay: 2, perWeek: 20, version: 0 });
     await assertRejects(
-      saveContactLimit(context, { perDay: 3, perWeek: 2 }, 'test'),
+      saveContactLimit(context, { settings: { perDay: 3, perWeek: 2 }, version: 0, by: 'test' }),
       /below the daily limit/,
     );
   });

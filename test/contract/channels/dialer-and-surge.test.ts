@@ -79,8 +79,8 @@ async function enableSms(t: TestContext, scene: HisScene, more: object = {}): Pr
 }
 
 async function savePlan(scene: HisScene, change: Partial<SurgePlan>): Promise<void> {
-  const { plan, version } = await readSurgePlan(scene.a.admin);
-  await saveSurgePlan(scene.a.admin, { plan: { ...plan, ...change }, version, by: 'test' });
+  const { settings: plan, version } = await readSurgePlan(scene.a.admin);
+  await saveSurgePlan(scene.a.admin, { settings: { ...plan, ...change }, version, by: 'test' });
   await tick(scene);
 }
 
@@ -224,8 +224,11 @@ spec('the queue of automated calls', { deadlineMs: 60_000 }, (it, before) => {
       /agents\[0\]\.number/,
     );
     await savePlan(scene, { isAutomatic: true, startAfterSeconds: 10, endAfterSeconds: 10, agents: AGENTS });
-    const { plan } = await readSurgePlan(scene.b.admin);
-    await assertRejects(() => saveSurgePlan(scene.b.admin, { plan, version: 0, by: 'late' }), /another user/);
+    const { settings: plan } = await readSurgePlan(scene.b.admin);
+    await assertRejects(
+      () => saveSurgePlan(scene.b.admin, { settings: plan, version: 0, by: 'late' }),
+      /another user/,
+    );
     await scene.b.panel('startSurge', { minutes: 1, by: 'Li' });
     assert.ok(await offer(scene, 20, 0, 0));
     assert.is((await callControlOf(scene.a)('claimOutboundCalls', ALL)).calls.length, 2);

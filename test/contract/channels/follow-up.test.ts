@@ -338,6 +338,7 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
         fromHour: 9,
         toHour: 20,
         templateId,
+        version: 1,
       });
     for (const id of ['bare', 'dated', 'missing']) assert.match((await choose(id)).body, 'contains the link');
     assert.is((await choose('short')).status, 200);
@@ -418,7 +419,7 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     const scene = await open(t, { channels: ['link'], days: [0, 1, 2] });
     await (
       await scene.user('dutyManager')
-    )('contact-limit', { perDay: 1, perWeek: 1 });
+    )('contact-limit', { perDay: 1, perWeek: 1, version: 0 });
     await scene.sendAdt('A03', WANG);
     await scene.untilToken(WANG);
     scene.nodes.skip(DAY_MS + HOUR_MS);
@@ -502,7 +503,7 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     const { settings, version } = await readSmsSettings(a.admin);
     await saveSmsSettings(a.admin, { settings: { ...settings, isEnabled: false }, version, by: 'test' });
     assert.is(await read(), 'true noSms');
-    await saveFollowUpSettings(a.admin, { fromHour: 9, toHour: 20 }, 'test');
+    await saveFollowUpSettings(a.admin, { settings: { fromHour: 9, toHour: 20 }, version: 1, by: 'test' });
     assert.is(await read(), 'true noLinkAddress');
     await scene.approve({ channels: ['link', 'call'] });
     assert.is(await read(), 'true null');

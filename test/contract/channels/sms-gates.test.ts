@@ -3,7 +3,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { readSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { readSurgePlan } from '#appliance/business/channels/surge/index.js';
 import { readSurveySettings } from '#appliance/business/channels/surveys/index.js';
-import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
+import { ProvenSettings } from '#cluster/store/config/proven-settings.js';
 import { Store } from '#cluster/store/store.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
@@ -90,7 +90,7 @@ async function saveExposedToken({ a }: SmsScene, url: string, callbackSources?: 
   const { templates } = (await readSmsSettings(a.admin)).settings;
   const gateway = { kind: 'http', url: `${url}&dlr=${callbackToken}`, callbackSources };
   const settings = { isEnabled: true, gateway, perSecond: 500, perNumberPerDay: 10, templates };
-  await encryptedConfigVersions(new Store(store, a.clock).configVersions, dataKey).change(
+  await new ProvenSettings(new Store(store, a.clock).configVersions, dataKey).change(
     'sms',
     async () => JSON.stringify({ settings, callbackToken }),
     'test',
@@ -121,7 +121,7 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
     assert.is(await operator('sms/messages', notice('+85251234567')), 'SMS_FOREIGN_NUMBER');
     await operator('sms/messages', notice(ABROAD));
     await scene.until({ failed: 9, sent: 5 });
-    assert.match(await save({ foreignPrefixes: [] }), 'done');
+    assert.match(await save({ foreignPrefixes: [] }), 'version');
   });
 
   it('do not take the country from a number plan that one operator has changed', async (t) => {
@@ -133,7 +133,7 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
       async () => withChecksum('routing', moved),
       'test',
     );
-    assert.match(await save({ perSecond: 400 }), 'done');
+    assert.match(await save({ perSecond: 400 }), 'version');
     assert.is(await operator('sms/messages', notice(ABROAD)), 'SMS_FOREIGN_NUMBER');
   });
 
@@ -159,7 +159,7 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
 
   it('let one user write to a limited number of patients in a day, also in parallel and as a test', async (t) => {
     const { scene, userOf, operator, save, withSecondPerson, listRefused } = await open(t);
-    assert.match(await save({ recipientsPerUser: 3 }), 'done');
+    assert.match(await save({ recipientsPerUser: 3 }), 'version');
     const supervisor = await userOf('supervisor');
     const answers = await Promise.all(
       [1, 2, 3, 4, 5].map((one) => supervisor('sms/messages', notice(patient(one)))),
@@ -183,10 +183,10 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
     const client = await userOf('integration');
     const visit = { date: '1月5日', time: '09:30', department: '心内科' };
     await saveExposedToken(scene, url);
-    assert.match(await save({ recipientsPerUser: 1 }), 'done');
+    assert.match(await save({ recipientsPerUser: 1 }), 'version');
     for (const one of [1, 2]) assert.match(await client('sms/messages', notice(patient(one))), '"id"');
-    assert.match(await save({ freeTextRecipientsPerKey: 2 }), 'done');
-    assert.match(await save({ freeTextRecipientsPerKey: undefined }), 'done');
+    assert.match(await save({ freeTextRecipientsPerKey: 2 }), 'version');
+    assert.match(await save({ freeTextRecipientsPerKey: undefined }), 'version');
     assert.is(await client('sms/messages', notice(patient(3))), 'SMS_RECIPIENT_LIMIT');
     for (const department of [
       '请登录 pay-now.cn/a',
@@ -209,23 +209,28 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
     await withSecondPerson(() => save({ templates: reworded }));
     assert.match(panel.identity.options.cache.approvals[0]!.summary, 'evil.example');
     await withSecondPerson(() => save({ signature: 'evil.example' }));
-    assert.match(await save({ templates: reworded.slice(1) }), 'done');
+    assert.match(await save({ templates: reworded.slice(1) }), 'version');
 
     const publicUrl = 'https://evil.example';
     const survey = await readSurveySettings(scene.a.admin);
     const links = { ...survey.settings.links, url: publicUrl };
     await withSecondPerson(() => operator('surveys/settings', { ...survey.settings, links, version: 0 }));
     await withSecondPerson(() => operator('consents/settings', { ...BASE_SETTINGS, version: 0 }));
-    await withSecondPerson(() => operator('follow-up/settings', { publicUrl, fromHour: 9, toHour: 20 }));
-    assert.match(await operator('follow-up/settings', { publicUrl, fromHour: 8, toHour: 20 }), 'done');
+    await withSecondPerson(() =>
+      operator('follow-up/settings', { publicUrl, fromHour: 9, toHour: 20, version: 0 }),
+    );
+    assert.match(
+      await operator('follow-up/settings', { publicUrl, fromHour: 8, toHour: 20, version: 1 }),
+      'version',
+    );
 
     const savePlan = async (changes: object): Promise<string> => {
-      const { plan, version } = await readSurgePlan(scene.a.admin);
+      const { settings: plan, version } = await readSurgePlan(scene.a.admin);
       return operator('surge/plan', { ...plan, ...changes, version });
     };
     await withSecondPerson(() => savePlan({ agents: [{ name: '王芳', number: HOME, way: 'sms' }] }));
     await withSecondPerson(() => savePlan({ message: 'evil.example' }));
-    assert.match(await savePlan({ agents: [] }), 'done');
+    assert.match(await savePlan({ agents: [] }), 'version');
   });
 
   it("show a callback token once, and accept it only from the gateway's approved addresses", async (t) => {
@@ -253,7 +258,7 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
     const old = await saveExposedToken(scene, url);
     const readState = async () => (await readSmsSettings(scene.a.admin)).callback;
     assert.not.match(await operator('sms/settings'), old);
-    assert.match(await save({ perSecond: 400 }), 'done');
+    assert.match(await save({ perSecond: 400 }), 'version');
     assert.equal(
       [await reply(old, GATEWAY), await readState()],
       [403, { token: 'exposed', earlierTokens: 0 }],

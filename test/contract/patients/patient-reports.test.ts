@@ -66,7 +66,7 @@ async function openSite(t: TestContext, source: 'feed' | 'query' = 'query') {
     });
     return lines.map((one) => writeLine(one, 'zh')).join('\n');
   };
-  const release = () => saveReportRelease(a.admin, laboratoryRules(), 'test');
+  const release = () => saveReportRelease(a.admin, { settings: laboratoryRules(), version: 0, by: 'test' });
   const getToken = (): Promise<string> =>
     release()
       .then(ask)
@@ -137,7 +137,12 @@ const CHANGES: Readonly<Record<string, readonly ['feed' | 'query', (scene: HisSc
   'the HIS is down': ['query', ({ his }) => Object.assign(his, { mode: 'down' }), 'at the moment'],
   'its kind is withheld': [
     'query',
-    ({ a }) => saveReportRelease(a.admin, { ...laboratoryRules({ isReleased: false }), version: 1 }, 'test'),
+    ({ a }) =>
+      saveReportRelease(a.admin, {
+        settings: laboratoryRules({ isReleased: false }),
+        version: 1,
+        by: 'test',
+      }),
     'online now',
   ],
   'the patient has died': ['feed', updating({ isDeceased: true }), 'online now'],

@@ -69,7 +69,7 @@ spec('forged settings', { deadlineMs: 60_000 }, (it, before) => {
     } as const;
     const scene = await SmsScene.open(t, loginAs('business'), gateway);
     assert.equal(await check(), []);
-    const genuine = await findSettings(store, dataKey, 'sms');
+    const genuine = (await findSettings(store, dataKey, 'sms'))?.json;
     const forged = genuine!.replace(String(gateway.port), String(await rogue.listen(HOST, 0)));
     await attack([
       "UPDATE config_versions SET json = ?, sha256 = 'x' WHERE kind = 'sms' AND is_active",
@@ -83,7 +83,7 @@ spec('forged settings', { deadlineMs: 60_000 }, (it, before) => {
       refusals: [{ table: 'config_versions', id: 'sms' }],
     });
     assert.equal(await check(), ['config_versions sms forged']);
-    assert.is(await findSettings(store, dataKey, 'sms'), genuine);
+    assert.is((await findSettings(store, dataKey, 'sms'))?.json, genuine);
   });
 
   it('encrypts no backup to a key that an INSERT has planted, or to one from before a rotation', async (t) => {
@@ -141,7 +141,7 @@ spec('forged settings', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal(await check(), ['config_versions sms forged']);
     await monitor.clear();
     await startProcess().change('sms', (json) => json ?? SECOND, 'li');
-    assert.equal([await check(), await findSettings(store, dataKey, 'sms')], [[], SECOND]);
+    assert.equal([await check(), (await findSettings(store, dataKey, 'sms'))?.json], [[], SECOND]);
   });
 
   it('reports settings and backup keys without a proof, also if release 1.3.0 was still adopting such rows', async (t) => {

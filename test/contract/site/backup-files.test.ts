@@ -329,8 +329,8 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
       const { restoreConfiguration } = await runPlan(restorePlan(site), { backupId: id });
       const campaigns = await store.read(['SELECT * FROM campaigns']);
       return [
-        await findSettings(store, dataKey, 'sms'),
-        await findSettings(store, dataKey, 'surge'),
+        (await findSettings(store, dataKey, 'sms'))?.json,
+        (await findSettings(store, dataKey, 'surge'))?.json,
         campaigns.filter((row) => isProven(dataKey, 'campaigns', row)).map((row) => row.id),
         restoreConfiguration?.['unreadableValues'],
       ];

@@ -109,7 +109,7 @@ spec('automated calls and the surge plan', { deadlineMs: 150_000 }, (it, before)
   });
 
   it('starts the surge plan at three times the normal load, and ends it when the load falls', async (t) => {
-    const { plan, version } = await box.runService('a', 'readSurgePlan');
+    const { settings: plan, version } = await box.runService('a', 'readSurgePlan');
     const agents = [{ name: '周敏', number: '13700000201', way: 'both' as const }];
     const thresholds = {
       waitSeconds: 10,
@@ -119,7 +119,7 @@ spec('automated calls and the surge plan', { deadlineMs: 150_000 }, (it, before)
       endAfterSeconds: 5,
     };
     const changed = { ...plan, ...thresholds, isAutomatic: true, agents, trunkIds: ['backup'] };
-    await box.runService('a', 'saveSurgePlan', { plan: changed, version, by: 'test' });
+    await box.runService('a', 'saveSurgePlan', { settings: changed, version, by: 'test' });
     const load = { intervalMs: NORMAL_INTERVAL_MS, isOn: true };
     const callers = (async () => {
       for (let index = 0; load.isOn; index += 1) {

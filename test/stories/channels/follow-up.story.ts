@@ -23,8 +23,9 @@ async function enrol(
   const [manager, clinician] = await Promise.all([site.panel('dutyManager'), site.panel('clinician')]);
   const example = EXAMPLE_PLANS.get('example-heart-failure')!;
   const path = `follow-up/plans/story-${channel}`;
-  const save = () =>
-    manager.post('follow-up/settings', { publicUrl: site.hospital.url, fromHour: 0, toHour: 24 });
+  const saved = await manager.get<{ version: number }>('follow-up/settings');
+  const settings = { publicUrl: site.hospital.url, fromHour: 0, toHour: 24, version: saved.version };
+  const save = () => manager.post('follow-up/settings', settings);
   // A new address of the links needs a second person.
   await save().catch(async () => {
     const approvals = await manager.get<ApiResponse<'GET /api/approvals'>>('approvals');

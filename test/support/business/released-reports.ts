@@ -8,7 +8,6 @@ const WITHHELD = { isReleased: false, flagsAllCritical: false, examinations: [] 
 export function laboratoryRules(changes: Partial<ReportRelease['kinds']['laboratory']> = {}): ReportRelease {
   const laboratory = { ...WITHHELD, isReleased: true, ...changes };
   return {
-    version: 0,
     publicUrl: 'https://chat.hospital.example/',
     kinds: { laboratory, imaging: WITHHELD, functional: WITHHELD, pathology: WITHHELD },
     sensitiveWords: ['结核'],

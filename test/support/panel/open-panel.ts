@@ -450,7 +450,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   answers.set('routing', { config: exampleRouting, version: 1, refused: null });
   answers.set('membership', { isManaged: false, hosts: [], needsServiceAddress: [], invitations: [] });
   answers.set('reviewSettings', { made: {}, failingHostIds: [] });
-  answers.set('readSettings', { isManaged: false, shown: {}, waiting: [] });
+  answers.set('readSettings', { isManaged: false, shown: {}, revisions: {}, waiting: [] });
   const [commands, peers] = [makeCommands(asked, answers, setup), makePeers(asked, answers, setup)];
   const prompts = setup.prompts ?? NO_PROMPTS;
   const machine = { facts: { disk: null, certificates: [] } };

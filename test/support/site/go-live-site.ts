@@ -97,6 +97,7 @@ export class SimulatedGoLiveSite {
   hasVault = true;
   roles: Readonly<Record<string, readonly string[]>> = { li: ['supervisor'], wang: ['dutyManager'] };
   backups: BackupsView = {
+    revision: '',
     backups: [
       {
         backupId: 'last-night',

@@ -4,7 +4,7 @@ import type { DataContext } from '../../base/context.js';
 import { Timestamps } from '../../base/hl7/timestamp.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import { canHisSupply } from '../../patients/access/his-features.js';
-import { previewSms, readSmsObstacles } from '../sms/staff-settings.js';
+import { previewSms, readSmsObstacles } from '../sms/preview-sms.js';
 import { callTemplateOf, sampleSms, sampleValues, writeText } from './campaign-messages.js';
 import { untilHolidayMs, untilQuietMs } from './campaign-rules.js';
 import { CampaignStore } from './campaign-store.js';

@@ -1,20 +1,10 @@
 /** Keeps the web chat's settings, which are versioned in the store. */
 import { isIPv4 } from 'node:net';
 import { CONVERSATION_DAYS_DEFAULT } from '#cluster/store/tables/conversations.js';
-import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import type { ChatSettings } from '#cluster/schema/chat.js';
 import { configHints } from '#cluster/schema/hints.js';
-import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
-import type { BusinessClientContext, DataContext } from '../../base/context.js';
-import { announceSettings, StoredSettings, type SettingsEdit } from '../../base/stored-settings.js';
-import { businessErrors } from '../../errors.js';
-
-interface ActiveSettings {
-  readonly version: number;
-  readonly settings: ChatSettings;
-}
-
-const KIND = 'chat';
+import type { Problem } from '#cluster/schema/problems.js';
+import { defineSettings } from '../../base/settings.js';
 
 const INITIAL: ChatSettings = {
   isEnabled: false,
@@ -32,7 +22,6 @@ const INITIAL: ChatSettings = {
   retentionDays: CONVERSATION_DAYS_DEFAULT,
 };
 
-/** Checks what the schema cannot express. */
 function findProblems({ isEnabled, publicUrl, allowedOrigins, trustedProxies }: ChatSettings): Problem[] {
   const fix = configHints.chatOrigin.en;
   const problems: Problem[] = [];
@@ -59,40 +48,11 @@ function normalise(settings: ChatSettings): ChatSettings {
   };
 }
 
-export class ChatSettingsStore extends StoredSettings<ActiveSettings> {
-  constructor(context: DataContext) {
-    super(context, KIND, { version: 0, settings: INITIAL });
-  }
+export const chatSettings = defineSettings({
+  kind: 'chat',
+  initial: INITIAL,
+  findProblems,
+  toStored: ({ settings }) => normalise(settings),
+});
 
-  /** @throws CONFIG_INVALID, CHAT_SETTINGS_CHANGED */
-  async put(settings: ChatSettings, editedVersion: number, by: string): Promise<void> {
-    const problems = findProblems(settings);
-    if (problems.length > 0) throw invalidConfig('chat', problems);
-    const rewrite = async (): Promise<string> => {
-      await this.readAtLeader();
-      if (this.active.version !== editedVersion) throw businessErrors.CHAT_SETTINGS_CHANGED();
-      return JSON.stringify(normalise(settings));
-    };
-    await this.save(rewrite, by);
-  }
-
-  protected parse({ version, json }: StoredConfig): ActiveSettings {
-    return { version, settings: JSON.parse(json) as ChatSettings };
-  }
-}
-
-/** `version` is 0 until the settings are saved for the first time. */
-export async function readChatSettings(context: DataContext): Promise<ActiveSettings> {
-  const stored = new ChatSettingsStore(context);
-  await stored.readAtLeader();
-  return stored.active;
-}
-
-/** @throws CONFIG_INVALID, CHAT_SETTINGS_CHANGED */
-export async function saveChatSettings(
-  context: BusinessClientContext,
-  { settings, version, by }: SettingsEdit<ChatSettings>,
-): Promise<void> {
-  await new ChatSettingsStore(context).put(settings, version, by);
-  await announceSettings(context);
-}
+export const { read: readChatSettings, save: saveChatSettings } = chatSettings;

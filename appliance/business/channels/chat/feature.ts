@@ -14,7 +14,8 @@ import type { AssistantFeature } from '../../patients/assistant/feature.js';
 import type { OneTimeCodes } from '../sms/one-time-codes.js';
 import { Bot } from './bot.js';
 import { ChatIdentity } from './chat-identity.js';
-import { ChatSettingsStore } from './chat-settings.js';
+import type { CopyOf } from '../../base/settings.js';
+import { chatSettings } from './chat-settings.js';
 import { countOpenChats } from './count-chats.js';
 import { conversationIdOf, PatientChats, type PatientChatsParts } from './patient-chats.js';
 
@@ -33,7 +34,7 @@ const UNCHANGED = "SELECT id FROM conversations WHERE state = 'bot' AND changed_
 export class ChatFeature implements Feature {
   readonly #context: FeatureContext;
   readonly #parts: Parts;
-  readonly #settings: ChatSettingsStore;
+  readonly #settings: CopyOf<typeof chatSettings>;
   readonly #bot: Bot;
   readonly #chats: PatientChats;
   #listenerMs: number;
@@ -42,7 +43,7 @@ export class ChatFeature implements Feature {
   constructor(context: FeatureContext, parts: Parts) {
     this.#context = context;
     this.#parts = parts;
-    this.#settings = new ChatSettingsStore(context);
+    this.#settings = chatSettings.follow(context);
     this.#bot = new Bot({ ...parts, identity: new ChatIdentity({ ...parts, clock: context.clock }) });
     this.#chats = new PatientChats(context, { ...parts, settings: this.#settings, bot: this.#bot });
     this.#listenerMs = context.clock.monotonicMs();

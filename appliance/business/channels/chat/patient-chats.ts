@@ -22,7 +22,8 @@ import { businessErrors } from '../../errors.js';
 import type { OneTimeCodes } from '../sms/one-time-codes.js';
 import { findIdentityStep, IDLE, replyIdOf, type Bot, type BotState } from './bot.js';
 import { maskProof } from './chat-identity.js';
-import type { ChatSettingsStore } from './chat-settings.js';
+import type { CopyOf } from '../../base/settings.js';
+import type { chatSettings } from './chat-settings.js';
 import { countOpenChats } from './count-chats.js';
 
 /** The queue's side of a chat. Each method is safe to repeat. */
@@ -47,7 +48,7 @@ export interface ChatQueue {
 
 export interface PatientChatsParts {
   readonly conversations: Conversations;
-  readonly settings: ChatSettingsStore;
+  readonly settings: CopyOf<typeof chatSettings>;
   readonly bot: Bot;
   readonly codes: OneTimeCodes;
   readonly queue: ChatQueue;

@@ -6,20 +6,26 @@
  */
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
-import { badField } from '#cluster/base/request-errors.js';
 import type { CountedContact } from '#cluster/contracts/sms.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import { findSettings, ProvenSettings } from '#cluster/store/config/proven-settings.js';
+import { findSettings } from '#cluster/store/config/proven-settings.js';
 import type { SmsSettings } from '#cluster/schema/sms.js';
 import type { DataContext } from '../../base/context.js';
+import { defineSettings } from '../../base/settings.js';
 import type { ContactLimit } from './schemas.js';
 import { contactLimitHints } from './model/hints.js';
 
 /** `number` is in E.164 form. */
 type Addressed = CountedContact & { readonly number: string };
 
-const KIND = 'contact-limit';
-const DEFAULT_LIMIT: ContactLimit = { perDay: 5, perWeek: 20 };
+const contactLimit = defineSettings<ContactLimit>({
+  kind: 'contact-limit',
+  initial: { perDay: 5, perWeek: 20 },
+  findProblems: ({ perDay, perWeek }) =>
+    perWeek < perDay
+      ? [{ path: 'perWeek', problem: 'is below the daily limit', fix: contactLimitHints.weeklyLimit.en }]
+      : [],
+});
 
 /** Families share numbers, so the number decides only if one of the two contacts has no known patient. */
 const OTHER_CONTACTS = `counted_contacts other WHERE other.id <> given.value ->> 'key'
@@ -49,29 +55,15 @@ function splitIntoRounds(contacts: readonly Addressed[]): readonly (readonly Add
 }
 
 /** Until the limit is saved, a lower daily limit in the SMS settings applies. */
-export async function readContactLimit({ store, dataKey }: DataContext): Promise<ContactLimit> {
-  const saved = await findSettings(store, dataKey, KIND);
-  if (saved !== undefined) return JSON.parse(saved) as ContactLimit;
-  const sms = await findSettings(store, dataKey, 'sms');
-  if (sms === undefined) return DEFAULT_LIMIT;
-  const { perNumberPerDay } = (JSON.parse(sms) as { settings: SmsSettings }).settings;
-  return { ...DEFAULT_LIMIT, perDay: Math.min(DEFAULT_LIMIT.perDay, perNumberPerDay) };
+export async function readContactLimit(context: DataContext): Promise<ContactLimit & { version: number }> {
+  const limit = await contactLimit.readLatest(context);
+  const sms = limit.version === 0 ? await findSettings(context.store, context.dataKey, 'sms') : undefined;
+  if (sms === undefined) return limit;
+  const { perNumberPerDay } = (JSON.parse(sms.json) as { settings: SmsSettings }).settings;
+  return { ...limit, perDay: Math.min(limit.perDay, perNumberPerDay) };
 }
 
-/** @throws PANEL_BAD_REQUEST */
-export async function saveContactLimit(
-  { store, dataKey }: DataContext,
-  { perDay, perWeek }: ContactLimit,
-  by: string,
-): Promise<void> {
-  if (perWeek < perDay)
-    throw badField('perWeek', 'is below the daily limit', contactLimitHints.weeklyLimit.en);
-  await new ProvenSettings(store.configVersions, dataKey).change(
-    KIND,
-    () => JSON.stringify({ perDay, perWeek }),
-    by,
-  );
-}
+export const saveContactLimit = contactLimit.save;
 
 /**
  * Counts the contacts for which the limit has room, in the given order. The store decides in one transaction, so nodes

@@ -13,7 +13,7 @@ import { admit, readClinicMap } from '../../patients/access/index.js';
 import { lacksClinics, type Outreach } from '../../patients/access/model/clinic-scope.js';
 import { canHisSupply } from '../../patients/access/his-features.js';
 import { OBSTACLE_HINTS, type Obstacle } from '../campaigns/model/obstacles.js';
-import { readSmsObstacles } from '../sms/staff-settings.js';
+import { readSmsObstacles } from '../sms/preview-sms.js';
 import { EXAMPLE_PLANS } from './model/examples.js';
 import { findPlanProblem } from './model/questionnaire.js';
 import { manages } from './model/roles.js';

@@ -40,7 +40,8 @@ import { SmsOutbox, type Backlog, type OutgoingSms } from './sms-outbox.js';
 import { applyReceipts, hasDueReceipts, readNextReceiptWallMs } from './sms-receipts.js';
 import { idOf, smsIdOf } from './sms-rows.js';
 import { isReachable, SmsSender, type Link } from './sms-sender.js';
-import { abilitiesOf, SmsSettingsStore } from './sms-settings.js';
+import type { CopyOf } from '../../base/settings.js';
+import { abilitiesOf, smsSettings } from './sms-settings.js';
 
 const QUEUED_AT_ONCE_MAX = 500;
 const DOWN_ALARM_MS = 60_000;
@@ -50,7 +51,7 @@ const RECEIPT_PAUSE_MS = 100;
 
 export class SmsFeature implements Feature {
   readonly #context: FeatureContext;
-  readonly #settings: SmsSettingsStore;
+  readonly #settings: CopyOf<typeof smsSettings>;
   readonly #numberPlan: NumberPlanSource;
   readonly #outbox: SmsOutbox;
   readonly #inbox: SmsInbox;
@@ -67,7 +68,7 @@ export class SmsFeature implements Feature {
 
   constructor(context: FeatureContext, check: SendCheck) {
     this.#context = context;
-    this.#settings = new SmsSettingsStore(context);
+    this.#settings = smsSettings.follow(context);
     this.#numberPlan = new NumberPlanSource(context.store);
     this.#outbox = new SmsOutbox(context);
     this.#callbacks = new SmsCallbacks(context.clock);

@@ -7,4 +7,4 @@ export {
   readSmsSettings,
   retireCallbackTokens,
   saveSmsSettings,
-} from './staff-settings.js';
+} from './sms-settings.js';

@@ -1,15 +1,15 @@
-/** Keeps the SMS settings, which are versioned and encrypted in the store, and follows changes to them. */
+/** Keeps the SMS settings, which are versioned and encrypted in the store. The route obtains a second person's approval. */
 import { randomBytes } from 'node:crypto';
 import { isCertificate } from '#cluster/base/ca-file.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { listVariables, RECIPIENTS_PER_USER } from '#cluster/rules/sms/model/sms-text.js';
 import { configHints } from '#cluster/schema/hints.js';
-import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import type { SmsGatewaySettings, SmsSettings } from '#cluster/schema/sms.js';
-import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
-import type { DataContext } from '../../base/context.js';
+import type { Problem } from '#cluster/schema/problems.js';
+import type { BusinessClientContext, DataContext } from '../../base/context.js';
 import { describeNewDestination, type Receiver } from '../../base/new-destination.js';
-import { StoredSettings } from '../../base/stored-settings.js';
+import { readNumberPlan } from '../../base/number-plan-source.js';
+import { defineSettings, type SettingsEdit, type Versioned } from '../../base/settings.js';
 import { businessErrors } from '../../errors.js';
 import type { SmsSettingsView } from './schemas.js';
 import {
@@ -22,13 +22,9 @@ import {
 import { smsHints } from './model/hints.js';
 import { PROVIDERS, usesCallbacks } from './model/providers.js';
 
-const KIND = 'sms';
-
-export interface ActiveSettings {
-  readonly version: number;
-  readonly settings: SmsSettings;
+export interface ActiveSettings extends Versioned<SmsSettings> {
   /** A token that every operator could once read, or empty. It is accepted until it is retired. */
-  readonly callbackToken: string;
+  readonly callbackToken?: string;
   /** The later tokens, newest first. */
   readonly callbackTokens?: readonly string[];
   /** The hospital's country code at the first save. One operator can change that of the number plan. */
@@ -37,7 +33,7 @@ export interface ActiveSettings {
 
 /** Returns the callback tokens that are accepted, newest first. */
 export function listTokens({
-  callbackToken,
+  callbackToken = '',
   callbackTokens = [],
 }: Omit<ActiveSettings, 'version'>): readonly string[] {
   return [...callbackTokens, callbackToken].filter((token) => token !== '');
@@ -49,25 +45,21 @@ export function abilitiesOf(active: ActiveSettings): readonly SmsAbility[] {
   return listAbilities(settings, hasSources && listTokens(active).length > 0);
 }
 
-const INITIAL: ActiveSettings = {
-  version: 0,
-  callbackToken: '',
-  settings: {
-    isEnabled: false,
-    gateway: { kind: 'smpp', port: 2775 },
-    perSecond: 10,
-    perNumberPerDay: 10,
-    recipientsPerUser: RECIPIENTS_PER_USER,
-    freeTextRecipientsPerKey: 100,
-    templates: [
-      TEXT_TEMPLATE,
-      {
-        id: 'appointment',
-        name: '就诊提醒 Appointment reminder',
-        text: '您预约了{date} {time}的{department}门诊，请提前15分钟到院。退订回TD',
-      },
-    ],
-  },
+const INITIAL: SmsSettings = {
+  isEnabled: false,
+  gateway: { kind: 'smpp', port: 2775 },
+  perSecond: 10,
+  perNumberPerDay: 10,
+  recipientsPerUser: RECIPIENTS_PER_USER,
+  freeTextRecipientsPerKey: 100,
+  templates: [
+    TEXT_TEMPLATE,
+    {
+      id: 'appointment',
+      name: '就诊提醒 Appointment reminder',
+      text: '您预约了{date} {time}的{department}门诊，请提前15分钟到院。退订回TD',
+    },
+  ],
 };
 
 const PLACEHOLDERS = ['number', 'text', 'id', 'account', 'secret', 'sender', 'token'];
@@ -121,7 +113,7 @@ function listWidenings(saved: SmsSettings, next: SmsSettings): Readonly<Record<s
   return Object.fromEntries(Object.entries(changes).filter(([, value]) => value !== ''));
 }
 
-/** Checks what the schema cannot express. Settings that are disabled may be incomplete. */
+/** Settings that are disabled may be incomplete. */
 function findProblems({ isEnabled, gateway, signature, templates }: SmsSettings): readonly Problem[] {
   const problems: Problem[] = [];
   const add = (path: string, problem: string, fix: string): number => problems.push({ path, problem, fix });
@@ -173,131 +165,128 @@ function findPortalProblems({ reportPortal = {}, templates }: SmsSettings): read
   return [{ path: 'reportPortal.templateId', problem: 'cannot be used', fix }];
 }
 
-export class SmsSettingsStore extends StoredSettings<ActiveSettings> {
-  readonly #dataKey: DataContext['dataKey'];
+/** Adds the saved secrets, tokens and limits that the input keeps. */
+function complete(input: SmsSettings, active: ActiveSettings): SmsSettings {
+  const saved = active.settings;
+  // Sending the saved secret to a new address would disclose it.
+  const secret = addressOf(input.gateway) === addressOf(saved.gateway) ? saved.gateway.secret : undefined;
+  const key = input.reportPortal?.url === saved.reportPortal?.url ? saved.reportPortal?.key : undefined;
+  const { recipientsPerUser, freeTextRecipientsPerKey } = saved;
+  const [token = TOKEN] = input.gateway.kind === saved.gateway.kind ? listTokens(active) : [];
+  const gateway = replaceInRequest(input.gateway, [TOKEN], token);
+  return {
+    ...(recipientsPerUser !== undefined && { recipientsPerUser }),
+    ...(freeTextRecipientsPerKey !== undefined && { freeTextRecipientsPerKey }),
+    ...input,
+    gateway: { ...(secret !== undefined && { secret }), ...gateway },
+    reportPortal: { ...(key !== undefined && { key }), ...input.reportPortal },
+  };
+}
 
-  constructor(context: DataContext) {
-    super(context, KIND, INITIAL);
-    this.#dataKey = context.dataKey;
-  }
-
-  get view(): SmsSettingsView {
-    const { version, settings, callbackToken } = this.active;
-    const tokens = listTokens(this.active);
-    const { secret, ...gateway } = replaceInRequest(settings.gateway, tokens, TOKEN);
-    const kind = tokens[0] === callbackToken ? 'exposed' : 'secret';
-    const { key, ...reportPortal } = settings.reportPortal ?? {};
-    return {
-      version,
-      settings: { recipientsPerUser: RECIPIENTS_PER_USER, ...settings, gateway, reportPortal },
-      callback: { token: tokens.length === 0 ? 'none' : kind, earlierTokens: Math.max(0, tokens.length - 1) },
-      abilities: abilitiesOf(this.active),
-      hasSecret: secret !== undefined,
-      hasPortalKey: key !== undefined,
-    };
-  }
-
-  /** @throws CONFIG_INVALID, SMS_SETTINGS_CHANGED */
-  async put(
-    input: SmsSettings,
-    editedVersion: number,
-    by: string,
-    countryCode: string | undefined,
-  ): Promise<void> {
-    const rewrite = async (): Promise<string> => {
-      const settings = await this.#complete(input, editedVersion);
-      // The former provider must not keep a token, and the new one cannot call back until it has been given its own.
-      const isReplaced = settings.gateway.kind !== this.active.settings.gateway.kind;
-      return this.#toJson({
-        settings,
-        homeCode: this.active.homeCode ?? countryCode,
-        ...(isReplaced && { callbackToken: '', callbackTokens: [] }),
-      });
-    };
-    await this.save(rewrite, by);
-  }
-
-  /** @throws SMS_NO_CALLBACK_SOURCES */
-  async addToken(by: string): Promise<string> {
-    const token = randomBytes(24).toString('hex');
-    await this.save(async () => {
-      await this.readAtLeader();
-      const { settings, callbackTokens = [] } = this.active;
-      const { kind, callbackSources = [] } = settings.gateway;
-      if (!usesCallbacks(kind) || callbackSources.length === 0)
-        throw businessErrors.SMS_NO_CALLBACK_SOURCES();
-      const gateway = replaceInRequest(settings.gateway, [...listTokens(this.active), TOKEN], token);
-      return this.#toJson({
-        settings: { ...settings, gateway },
-        callbackTokens: [token, ...callbackTokens],
-      });
-    }, by);
-    return token;
-  }
-
-  async retireEarlierTokens(by: string): Promise<void> {
-    await this.save(async () => {
-      await this.readAtLeader();
-      const [newest] = this.active.callbackTokens ?? [];
-      return this.#toJson(newest === undefined ? {} : { callbackToken: '', callbackTokens: [newest] });
-    }, by);
-  }
-
-  /** @throws CONFIG_INVALID, SMS_SETTINGS_CHANGED */
-  async findNewDestination(input: SmsSettings, editedVersion: number): Promise<string | null> {
-    const settings = await this.#complete(input, editedVersion);
-    const { kind, host, port, url, account, callbackSources = [] } = settings.gateway;
-    const address = usesCallbacks(kind) ? originOf(url) : [host, port].join(':');
-    const widenings = listWidenings(this.active.settings, settings);
-    const shown = [
-      kind,
-      address,
-      account,
-      originOf(settings.reportPortal?.url),
-      callbackSources.length === 0 ? '' : `callbackSources: ${callbackSources.join(' ')}`,
-      ...Object.entries(widenings).map(([name, value]) => `${name}: ${value}`),
-    ];
-    return describeNewDestination(this.#dataKey, shown, receiverOf(this.active.settings), {
-      ...receiverOf(settings),
-      ...widenings,
-    });
-  }
-
-  #toJson(changes: Partial<ActiveSettings>): string {
-    return JSON.stringify({ ...this.active, ...changes, version: undefined });
-  }
-
-  /** Validates the input and adds the saved secrets that it keeps. */
-  async #complete(input: SmsSettings, editedVersion: number): Promise<SmsSettings> {
-    await this.readAtLeader();
-    const { version, settings: saved } = this.active;
-    if (version !== editedVersion) throw businessErrors.SMS_SETTINGS_CHANGED();
-    // Sending the saved secret to a new address would disclose it.
-    const secret = addressOf(input.gateway) === addressOf(saved.gateway) ? saved.gateway.secret : undefined;
-    const key = input.reportPortal?.url === saved.reportPortal?.url ? saved.reportPortal?.key : undefined;
-    const { recipientsPerUser, freeTextRecipientsPerKey } = saved;
-    const [token = TOKEN] = input.gateway.kind === saved.gateway.kind ? listTokens(this.active) : [];
-    const gateway = replaceInRequest(input.gateway, [TOKEN], token);
-    const settings = {
-      ...(recipientsPerUser !== undefined && { recipientsPerUser }),
-      ...(freeTextRecipientsPerKey !== undefined && { freeTextRecipientsPerKey }),
-      ...input,
-      gateway: { ...(secret !== undefined && { secret }), ...gateway },
-      reportPortal: { ...(key !== undefined && { key }), ...input.reportPortal },
-    };
-    const problems = [...findProblems(settings), ...findPortalProblems(settings)];
-    if (problems.length > 0) throw invalidConfig('SMS', problems);
-    return settings;
-  }
-
-  protected parse({ version, json }: StoredConfig): ActiveSettings {
-    const stored = JSON.parse(json) as ActiveSettings & {
-      readonly settings: { readonly added?: Pick<SmsSettings, 'isEnabled' | 'gateway'> };
-    };
-    // Release 1.3.0 stores some providers under `added`.
-    const { added, ...settings } = stored.settings;
-    const active = { ...stored, settings: { ...settings, ...added }, version };
+export const smsSettings = defineSettings<SmsSettings, Omit<ActiveSettings, 'version' | 'settings'>>({
+  kind: 'sms',
+  initial: INITIAL,
+  complete,
+  findProblems: (settings) => [...findProblems(settings), ...findPortalProblems(settings)],
+  toStored: ({ version, ...document }) => ({ callbackToken: '', ...document }),
+  fromStored(
+    document: ActiveSettings & { settings: { added?: Pick<SmsSettings, 'isEnabled' | 'gateway'> } },
+  ) {
+    // Release 1.3.0 stores some kinds of gateway in `added`, and reads them from either place.
+    const { added, ...settings } = document.settings;
+    const active = { ...document, settings: { ...settings, ...added } };
     // Older settings have this token with any kind of gateway. It must not become valid when the kind changes.
     return active.settings.gateway.kind === 'http' ? active : { ...active, callbackToken: '' };
-  }
+  },
+});
+
+export async function readSmsSettings(context: DataContext): Promise<SmsSettingsView> {
+  const active = await smsSettings.read(context);
+  const { version, settings, callbackToken } = active;
+  const tokens = listTokens(active);
+  const { secret, ...gateway } = replaceInRequest(settings.gateway, tokens, TOKEN);
+  const kind = tokens[0] === callbackToken ? 'exposed' : 'secret';
+  const { key, ...reportPortal } = settings.reportPortal ?? {};
+  return {
+    version,
+    settings: { recipientsPerUser: RECIPIENTS_PER_USER, ...settings, gateway, reportPortal },
+    callback: { token: tokens.length === 0 ? 'none' : kind, earlierTokens: Math.max(0, tokens.length - 1) },
+    abilities: abilitiesOf(active),
+    hasSecret: secret !== undefined,
+    hasPortalKey: key !== undefined,
+  };
+}
+
+/**
+ * Validates as `saveSmsSettings` does, and describes the change if a second person must approve it.
+ * @throws CONFIG_INVALID, PANEL_CONFLICT
+ */
+export async function findNewSmsDestination(
+  context: DataContext,
+  edit: SettingsEdit<SmsSettings>,
+): Promise<string | null> {
+  const saved = await smsSettings.read(context);
+  const settings = await smsSettings.accept(context, edit, saved);
+  const { kind, host, port, url, account, callbackSources = [] } = settings.gateway;
+  const address = usesCallbacks(kind) ? originOf(url) : [host, port].join(':');
+  const widenings = listWidenings(saved.settings, settings);
+  const shown = [
+    kind,
+    address,
+    account,
+    originOf(settings.reportPortal?.url),
+    callbackSources.length === 0 ? '' : `callbackSources: ${callbackSources.join(' ')}`,
+    ...Object.entries(widenings).map(([name, value]) => `${name}: ${value}`),
+  ];
+  return describeNewDestination(context.dataKey, shown, receiverOf(saved.settings), {
+    ...receiverOf(settings),
+    ...widenings,
+  });
+}
+
+/**
+ * An omitted secret is kept, unless the gateway's address has changed.
+ * @returns The new version.
+ * @throws CONFIG_INVALID, PANEL_CONFLICT
+ */
+export async function saveSmsSettings(
+  context: BusinessClientContext,
+  edit: SettingsEdit<SmsSettings>,
+): Promise<number> {
+  const plan = await readNumberPlan(context.store);
+  return smsSettings.change(context, edit.by, async (saved) => {
+    const settings = await smsSettings.accept(context, edit, saved);
+    // The former provider must not keep a token, and the new one cannot call back until it has been given its own.
+    const isReplaced = settings.gateway.kind !== saved.settings.gateway.kind;
+    return {
+      ...saved,
+      settings,
+      homeCode: saved.homeCode ?? plan?.countryCode,
+      ...(isReplaced && { callbackToken: '', callbackTokens: [] }),
+    };
+  });
+}
+
+/**
+ * Makes a callback token, which no function returns again. The earlier ones stay valid.
+ * @throws SMS_NO_CALLBACK_SOURCES
+ */
+export async function addCallbackToken(context: BusinessClientContext, by: string): Promise<string> {
+  const token = randomBytes(24).toString('hex');
+  await smsSettings.change(context, by, (saved) => {
+    const { settings, callbackTokens = [] } = saved;
+    const { kind, callbackSources = [] } = settings.gateway;
+    if (!usesCallbacks(kind) || callbackSources.length === 0) throw businessErrors.SMS_NO_CALLBACK_SOURCES();
+    const gateway = replaceInRequest(settings.gateway, [...listTokens(saved), TOKEN], token);
+    return { ...saved, settings: { ...settings, gateway }, callbackTokens: [token, ...callbackTokens] };
+  });
+  return token;
+}
+
+/** Ends every callback token but the newest. */
+export async function retireCallbackTokens(context: BusinessClientContext, by: string): Promise<void> {
+  await smsSettings.change(context, by, (saved) => {
+    const [newest] = saved.callbackTokens ?? [];
+    return newest === undefined ? saved : { ...saved, callbackToken: '', callbackTokens: [newest] };
+  });
 }

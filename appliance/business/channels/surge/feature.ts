@@ -19,7 +19,8 @@ import { businessErrors } from '../../errors.js';
 import { decideSurge, followLoad, type LoadTrend } from './model/decide-surge.js';
 import { dismissAgents, summonAgents, type SurgeContext } from './reserve-agents.js';
 import type { Surge } from './schemas.js';
-import { SurgePlanStore } from './surge-plan-store.js';
+import type { CopyOf } from '../../base/settings.js';
+import { surgePlan } from './surge-plan-store.js';
 import { NEWEST } from './surge-status.js';
 
 /** Call control reports every 5 s. */
@@ -36,14 +37,14 @@ const END = 'UPDATE surges SET ended_wall_ms = ?, ended_by = ? WHERE ended_wall_
 
 export class SurgeFeature implements Feature {
   readonly #context: SurgeContext;
-  readonly #plans: SurgePlanStore;
+  readonly #plans: CopyOf<typeof surgePlan>;
   readonly #decider: JobRunner;
   #trend: LoadTrend | undefined;
   #latest: Surge | undefined;
 
   constructor(context: SurgeContext) {
     this.#context = context;
-    this.#plans = new SurgePlanStore(context);
+    this.#plans = surgePlan.follow(context);
     this.#decider = new JobRunner(context, {
       name: 'decide-surge',
       pauseMs: DECISION_PAUSE_MS,
@@ -68,7 +69,7 @@ export class SurgeFeature implements Feature {
   get callMethods(): Handlers<LoadContract> {
     return {
       reportLoad: (report) => {
-        const { plan } = this.#plans.active;
+        const plan = this.#plans.active.settings;
         this.#trend = followLoad(this.#recentTrend, report, plan, this.#context.clock.monotonicMs());
         if (decideSurge(plan, this.#latest, this.#trend, nowOf(this.#context.clock)) !== undefined)
           this.#decider.trigger();
@@ -105,7 +106,7 @@ export class SurgeFeature implements Feature {
     const [row] = await store.readReplica([NEWEST, 1]);
     this.#latest = row;
     const [trend, now] = [this.#recentTrend, nowOf(this.#context.clock)];
-    const decision = trend && decideSurge(this.#plans.active.plan, this.#latest, trend, now);
+    const decision = trend && decideSurge(this.#plans.active.settings, this.#latest, trend, now);
     if (decision !== undefined) {
       log.info({ ...decision, ...trend?.load }, 'the load starts or ends the surge plan');
       await this.#change([
@@ -155,7 +156,7 @@ export class SurgeFeature implements Feature {
     const notice = this.#dueNotice;
     if (row === undefined || row.notified === notice) return;
     await this.#plans.readAtLeader();
-    const [{ id }, { plan }] = [row, this.#plans.active];
+    const [{ id }, plan] = [row, this.#plans.active.settings];
     if (notice === 'start') await summonAgents(this.#context, id, plan);
     else if (row.notified === 'start') await dismissAgents(this.#context, id, plan);
     await store.write([["UPDATE surges SET notified = ? WHERE id = ? AND notified <> 'end'", notice, id]]);

@@ -7,7 +7,7 @@ import { outboundIdOf, readOutboundResults } from '../dialer/outbound-calls.js';
 import { smsIdOf } from '../sms/sms-rows.js';
 import { keyOf, KEYS } from './model/notices.js';
 import type { ReserveAgentStatus, Surge, SurgeStatus } from './schemas.js';
-import { SurgePlanStore } from './surge-plan-store.js';
+import { surgePlan } from './surge-plan-store.js';
 
 declare module '#cluster/store/table-rows.js' {
   interface ColumnValues {
@@ -30,9 +30,8 @@ export async function readSurgeStatus(context: BusinessClientContext): Promise<S
   const surges = rows.map(({ notified, ...surge }) => surge);
   const [newest] = surges;
   if (newest === undefined) return { load, surges, agents: [] };
-  const plans = new SurgePlanStore(context);
-  await plans.readReplica();
-  return { load, surges, agents: await describeAgents(context, newest.id, plans.active.plan) };
+  const { settings: plan } = await surgePlan.readReplica(context);
+  return { load, surges, agents: await describeAgents(context, newest.id, plan) };
 }
 
 async function describeAgents(

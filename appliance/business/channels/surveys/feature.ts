@@ -21,7 +21,8 @@ import { LinkCourier } from './link-courier.js';
 import { exchange } from './outside-service.js';
 import { countUnsentLinks, SurveyLinks } from './survey-links.js';
 import { SurveyResponses, type Contact } from './survey-responses.js';
-import { SurveySettingsStore } from './survey-settings.js';
+import type { CopyOf } from '../../base/settings.js';
+import { surveySettings } from './survey-settings.js';
 
 /** Older CDRs are searched for surveys only once in this time. */
 const RECENT_MS = 10 * 60_000;
@@ -30,7 +31,7 @@ const CDR_LATE_MS = 7 * DAY_MS;
 
 export class SurveysFeature implements Feature {
   readonly #context: FeatureContext;
-  readonly #settings: SurveySettingsStore;
+  readonly #settings: CopyOf<typeof surveySettings>;
   readonly #responses: SurveyResponses;
   readonly #links: SurveyLinks;
   readonly #calls: CallSurveys;
@@ -40,7 +41,7 @@ export class SurveysFeature implements Feature {
 
   constructor(context: FeatureContext, sms: SmsPort) {
     this.#context = context;
-    this.#settings = new SurveySettingsStore(context);
+    this.#settings = surveySettings.follow(context);
     this.#responses = new SurveyResponses(context, () => this.#settings.active.settings);
     this.#links = new SurveyLinks(context, this.#responses);
     this.#calls = new CallSurveys(context, this.#responses, this.#links);

@@ -2,23 +2,17 @@
 import { isCertificate } from '#cluster/base/ca-file.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { trustsNewCa } from '#cluster/outbound/new-ca.js';
-import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { createAnswerKeys, type AnswerKeys } from '#cluster/rules/surveys/answers.js';
 import { DEFAULT_SURVEY_SETTINGS } from '#cluster/rules/surveys/default-surveys.js';
 import { configHints } from '#cluster/schema/hints.js';
 import type { SurveySettings } from '#cluster/schema/surveys.js';
-import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
-import type { BusinessClientContext, DataContext } from '../../base/context.js';
-import { announceSettings, StoredSettings, type SettingsEdit } from '../../base/stored-settings.js';
-import { businessErrors } from '../../errors.js';
+import type { Problem } from '#cluster/schema/problems.js';
+import type { DataContext } from '../../base/context.js';
+import { defineSettings, type Versioned } from '../../base/settings.js';
 import type { SurveySettingsView } from './schemas.js';
 import { surveyHints } from './model/hints.js';
 
-const KIND = 'surveys';
-
-export interface ActiveSurveySettings {
-  readonly version: number;
-  readonly settings: SurveySettings;
+export interface ActiveSurveySettings extends Versioned<SurveySettings> {
   /** Created when the settings are first saved. */
   readonly answerKeys?: AnswerKeys;
 }
@@ -106,60 +100,25 @@ function* findLinkProblems({ links, rules }: SurveySettings): Generator<Problem>
     yield { path: 'links.toHour', problem: 'is too early', fix: requestHints.hourOrder.en };
 }
 
-export class SurveySettingsStore extends StoredSettings<ActiveSurveySettings> {
-  constructor(context: DataContext) {
-    super(context, KIND, {
-      version: 0,
-      settings: DEFAULT_SURVEY_SETTINGS,
-    });
-  }
+export const surveySettings = defineSettings<SurveySettings, Pick<ActiveSurveySettings, 'answerKeys'>>({
+  kind: 'surveys',
+  initial: DEFAULT_SURVEY_SETTINGS,
+  complete(input, { settings: saved }) {
+    // Sending the saved key to a new address would disclose it.
+    const isSamePeer = input.links.url === saved.links.url && !trustsNewCa(saved.links, input.links);
+    const key = isSamePeer ? saved.links.key : undefined;
+    return { ...input, links: { ...(key !== undefined && { key }), ...input.links } };
+  },
+  findProblems: (settings) =>
+    [findQuestionnaireProblems, findRuleProblems, findLinkProblems].flatMap((find) => [...find(settings)]),
+  toStored: ({ settings, answerKeys = createAnswerKeys() }) => ({ settings, answerKeys }),
+  fromStored: (document: ActiveSurveySettings) => document,
+});
 
-  get view(): SurveySettingsView {
-    const { version, settings } = this.active;
-    const { key, ...links } = settings.links;
-    return { version, settings: { ...settings, links }, hasKey: key !== undefined };
-  }
-
-  /** @throws CONFIG_INVALID, SURVEY_SETTINGS_CHANGED */
-  async put(input: SurveySettings, editedVersion: number, by: string): Promise<void> {
-    const rewrite = async (): Promise<string> => {
-      await this.readAtLeader();
-      const { version, settings: saved, answerKeys = createAnswerKeys() } = this.active;
-      if (version !== editedVersion) throw businessErrors.SURVEY_SETTINGS_CHANGED();
-      // Sending the saved key to a new address would disclose it.
-      const isSamePeer = input.links.url === saved.links.url && !trustsNewCa(saved.links, input.links);
-      const key = isSamePeer ? saved.links.key : undefined;
-      const settings = { ...input, links: { ...(key !== undefined && { key }), ...input.links } };
-      const problems = [findQuestionnaireProblems, findRuleProblems, findLinkProblems].flatMap((find) => [
-        ...find(settings),
-      ]);
-      if (problems.length > 0) throw invalidConfig('survey', problems);
-      return JSON.stringify({ settings, answerKeys });
-    };
-    await this.save(rewrite, by);
-  }
-
-  protected parse({ version, json }: StoredConfig): ActiveSurveySettings {
-    return { ...(JSON.parse(json) as ActiveSurveySettings), version };
-  }
-}
+export const saveSurveySettings = surveySettings.save;
 
 export async function readSurveySettings(context: DataContext): Promise<SurveySettingsView> {
-  const stored = new SurveySettingsStore(context);
-  await stored.refresh();
-  return stored.view;
-}
-
-/**
- * An omitted access key is kept, unless the address has changed.
- * @throws CONFIG_INVALID, SURVEY_SETTINGS_CHANGED
- */
-export async function saveSurveySettings(
-  context: BusinessClientContext,
-  { settings, version, by }: SettingsEdit<SurveySettings>,
-): Promise<SurveySettingsView> {
-  const stored = new SurveySettingsStore(context);
-  await stored.put(settings, version, by);
-  await announceSettings(context);
-  return stored.view;
+  const { version, settings } = await surveySettings.read(context);
+  const { key, ...links } = settings.links;
+  return { version, settings: { ...settings, links }, hasKey: key !== undefined };
 }

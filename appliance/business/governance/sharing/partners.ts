@@ -3,6 +3,7 @@ import { createPublicKey, X509Certificate, type KeyObject } from 'node:crypto';
 import { nowOf } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import { fingerprintOf } from '#cluster/pki/credentials.js';
 import type { ReadLevel } from '#cluster/store/store-port.js';
 import type { TableRow } from '#cluster/store/table-rows.js';
@@ -153,6 +154,7 @@ export async function viewPartner(context: SharingContext, partner: Partner): Pr
     certificate,
     signingKey,
     openPgpKey,
+    revision: revisionOf(partner),
     keys: keysOf(partner),
     certificateExpiresWallMs: Date.parse(new X509Certificate(certificate).validTo),
     witnessed: await findWitnessed(context, partner),

@@ -37,6 +37,7 @@ const TERMS = {
 
 export const PartnerView = Type.Object({
   partnerId: Type.String(),
+  revision: Type.String(),
   ...PARTNER,
   keys: Type.Object({ client: Type.String(), signing: Type.String(), openPgp: Type.String() }),
   certificateExpiresWallMs: Type.Number(),

@@ -1,31 +1,22 @@
 /** Stores the map from clinics to departments. It is proven, so a process without the data key cannot forge it. */
-import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import type { HisDepartment } from '#cluster/contracts/patient.js';
-import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
-import { findSettings } from '#cluster/store/config/proven-settings.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
+import { defineSettings, withOwnVersion } from '../../base/settings.js';
 import { NO_MAP } from './model/clinic-scope.js';
 import type { ClinicMap, ClinicMapView, EditedClinicMap } from './schemas.js';
 import { accessHints } from './model/hints.js';
 
-const KIND = 'clinic-map';
 /** About two days of a large hospital, which name every clinic that is in use. */
 const RECENT_CLINICS = `SELECT IFNULL(fields ->> 'department', fields ->> 'departments') AS clinic /* string */
   FROM his_items INDEXED BY his_items_changed
   WHERE +kind IN ('appointment', 'encounter') AND clinic IS NOT NULL ORDER BY changed_wall_ms DESC LIMIT 3000`;
 
-/** The document counts its own versions, so that a change can compare them inside the store's retry. */
-const parse = (json: string | undefined): EditedClinicMap =>
-  json === undefined ? { ...NO_MAP, version: 0 } : (JSON.parse(json) as EditedClinicMap);
+const clinicMap = defineSettings({ kind: 'clinic-map', initial: NO_MAP, toStored: withOwnVersion });
 
 /** Asks the leader, so that a change applies at once on every node. Without one, it reads the replica. */
-export async function readClinicMap({
-  store,
-  dataKey,
-}: Pick<DataContext, 'store' | 'dataKey'>): Promise<EditedClinicMap> {
-  return parse(await findSettings(store, dataKey, KIND));
-}
+export const readClinicMap = clinicMap.readLatest;
 
 export async function viewClinicMap(context: DataContext): Promise<ClinicMapView> {
   const { store, dataKey } = context;
@@ -47,14 +38,14 @@ export async function viewClinicMap(context: DataContext): Promise<ClinicMapView
 
 /**
  * Replaces the map. A department that has been deleted since it was mapped may stay in it.
- * @returns The map before the change.
+ * @returns The map before the change, and the new version.
  * @throws PANEL_BAD_REQUEST, PANEL_CONFLICT
  */
 export async function saveClinicMap(
   context: DataContext & Pick<ServiceContext, 'directory'>,
   { version, allClinics, clinics }: EditedClinicMap,
   by: string,
-): Promise<ClinicMap> {
+): Promise<{ readonly before: ClinicMap; readonly version: number }> {
   const departmentsOf = (map: ClinicMap) =>
     [map.allClinics, ...map.clinics.map((one) => one.departments)].flat();
   const before = await readClinicMap(context);
@@ -69,12 +60,8 @@ export async function saveClinicMap(
     if (clinics.findIndex((one) => one.code === code) < index)
       throw badField(`clinics.${String(index)}.code`, 'is listed twice', accessHints.codeOnce.en);
   }
-  const json = JSON.stringify({ version: version + 1, allClinics, clinics });
-  const rewrite = (stored: string | undefined): string => {
-    if (stored !== json && parse(stored).version !== version)
-      throw requestErrors.PANEL_CONFLICT({ what: 'the clinic map' });
-    return json;
+  return {
+    before,
+    version: await clinicMap.save(context, { settings: { allClinics, clinics }, version, by }),
   };
-  await encryptedConfigVersions(context.store.configVersions, context.dataKey).change(KIND, rewrite, by);
-  return before;
 }

@@ -2,7 +2,7 @@
 import Type, { type Static } from 'typebox';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint } from '#cluster/base/text-table.js';
-import { filled, frozen, strict, text, type Frozen } from '../../base/schemas.js';
+import { editedSettings, filled, frozen, strict, text, type Frozen } from '../../base/schemas.js';
 import { accessHints } from './model/hints.js';
 
 const departments = Type.Array(text(64, requestHints.listedValue.en), {
@@ -27,13 +27,7 @@ const MAP_FIELDS = {
   ),
 };
 
-export const EditedClinicMap = Type.Object(
-  {
-    ...MAP_FIELDS,
-    version: Type.Integer({ minimum: 0, description: accessHints.editedVersion.en }),
-  },
-  strict,
-);
+export const EditedClinicMap = editedSettings(Type.Object(MAP_FIELDS));
 export type EditedClinicMap = Frozen<Static<typeof EditedClinicMap>>;
 export type ClinicMap = Omit<EditedClinicMap, 'version'>;
 
@@ -95,7 +89,6 @@ const KindRelease = Type.Object(
 /** See docs/administrator/patient-reports.md. */
 export const ReportRelease = Type.Object(
   {
-    version: EditedClinicMap.properties.version,
     /** Plain HTTP is only for the demo, on the loopback interface. */
     publicUrl: Type.String({
       pattern: '^((https://[\\w.-]+|http://(localhost|127\\.0\\.0\\.1))(:\\d{1,5})?/?)?$',

@@ -10,7 +10,8 @@ import { claimDue } from '#cluster/store/claim.js';
 import { AGAIN, IDLE, JobRunner } from '#cluster/jobs/job.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { PatientAccess } from '../access/feature.js';
-import type { ActiveConfig, ConsentSettingsStore } from './consent-settings.js';
+import type { CopyOf } from '../../base/settings.js';
+import { getSigningConfig, type ActiveConfig, type consentSettings } from './consent-settings.js';
 import { planComplete } from './consent-store.js';
 import { readConsent } from './read-consents.js';
 import { FIELD, keyOf, readSignedPdf, THIS_ONE, type DocumentKey } from './read-documents.js';
@@ -18,7 +19,7 @@ import type { Failure, SignJob } from './signer/jobs.js';
 import { runSigner } from './signer/run-signer.js';
 
 interface Parts {
-  readonly settings: ConsentSettingsStore;
+  readonly settings: CopyOf<typeof consentSettings>;
   readonly his: Pick<PatientAccess, 'takesConsents' | 'writeConsent'>;
 }
 
@@ -126,7 +127,11 @@ export class ConsentDocuments {
     });
     if (rows.length === 0) return;
     const document = { kind, consent: await readConsent(this.#context, id) };
-    const result = await this.sign(await settings.get(), { document, isRetry: attempts > 0 }, SIGN_MS);
+    const result = await this.sign(
+      await getSigningConfig(settings),
+      { document, isRetry: attempts > 0 },
+      SIGN_MS,
+    );
     if ('problem' in result) {
       const { problem } = result;
       if (attempts === 0) log.warn({ consent: id, problem }, 'cannot sign a consent form; it stays pending');

@@ -2,27 +2,26 @@
 import { isCertificate, trustedCasOf } from '#cluster/base/ca-file.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { trustsNewCa } from '#cluster/outbound/new-ca.js';
-import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { SIGNING_SECRETS } from '#cluster/schema/consent-types.js';
 import type { ConsentSettings } from '#cluster/schema/consents.js';
 import { configHints } from '#cluster/schema/hints.js';
 import { createDemoSigningCa, type DemoSigningCa } from '#firmware-config/secrets/demo-signing-ca.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
-import type { BusinessClientContext, DataContext } from '../../base/context.js';
-import { announceSettings, StoredSettings, type SettingsEdit } from '../../base/stored-settings.js';
+import type { DataContext } from '../../base/context.js';
+import { defineSettings, type CopyOf } from '../../base/settings.js';
 import { consentErrors } from './errors.js';
 import type { ConsentSettingsView } from './schemas.js';
 import { consentHints } from './model/hints.js';
 
+type Field = keyof ConsentSettings;
+
 export interface SigningConfig {
   readonly settings: ConsentSettings;
+  /** Created when the settings are first saved. */
   readonly demoCa: DemoSigningCa;
 }
 
-type Field = keyof ConsentSettings;
 export type ActiveConfig = SigningConfig & { readonly version: number };
-
-const KIND = 'consents';
 
 const REQUIRED: Readonly<Record<ConsentSettings['provider'], readonly Field[]>> = {
   demo: [],
@@ -67,67 +66,46 @@ function* findProblems(settings: ConsentSettings): Generator<Problem> {
     };
 }
 
-export class ConsentSettingsStore extends StoredSettings<ActiveConfig | undefined> {
-  constructor(context: DataContext) {
-    super(context, KIND, undefined);
-  }
+/** @throws CONFIG_INVALID if a saved secret would be sent to a server that only a new CA vouches for. */
+function withSavedSecrets(input: ConsentSettings, saved: ConsentSettings): ConsentSettings {
+  const kept = SIGNING_SECRETS.filter(
+    (name) =>
+      input[name] === undefined &&
+      saved[name] !== undefined &&
+      DESTINATIONS[name].every((field) => input[field] === saved[field]),
+  );
+  const missing = kept.map((path) => ({ path, problem: 'is missing', fix: requestHints.newCa.en }));
+  if (missing.length > 0 && trustsNewCa(saved, input)) throw invalidConfig('consents', missing);
+  return { ...input, ...Object.fromEntries(kept.map((name) => [name, saved[name]])) };
+}
 
-  get view(): ConsentSettingsView {
-    if (this.active === undefined) return { version: 0, settings: null, secretNames: [] };
-    const { version, settings } = this.active;
-    const secretNames: readonly string[] = SIGNING_SECRETS.filter((name) => name in settings);
-    const shown = Object.entries(settings).filter(([name]) => !secretNames.includes(name));
-    return { version, settings: Object.fromEntries(shown) as ConsentSettings, secretNames };
-  }
+export const consentSettings = defineSettings<ConsentSettings, Pick<SigningConfig, 'demoCa'>>({
+  kind: 'consents',
+  // Nothing is signed with these: see `getSigningConfig`.
+  initial: { hospital: { zh: '', en: '' }, publicUrl: '', validHours: 0, provider: 'demo' },
+  complete: (input, saved) => withSavedSecrets(input, saved.settings),
+  findProblems,
+  toStored: ({ settings, demoCa = createDemoSigningCa() }) => ({ settings, demoCa }),
+  fromStored: (document: SigningConfig) => document,
+});
 
-  /** @throws CONSENT_NOT_SET_UP */
-  async get(): Promise<ActiveConfig> {
-    await this.load();
-    if (this.active === undefined) throw consentErrors.CONSENT_NOT_SET_UP();
-    return this.active;
-  }
+export const saveConsentSettings = consentSettings.save;
 
-  /** @throws CONFIG_INVALID, CONSENT_SETTINGS_CHANGED */
-  async put(input: ConsentSettings, editedVersion: number, by: string): Promise<void> {
-    const rewrite = async (): Promise<string> => {
-      await this.readAtLeader();
-      const { version = 0, settings: saved = input, demoCa = createDemoSigningCa() } = this.active ?? {};
-      if (version !== editedVersion) throw consentErrors.CONSENT_SETTINGS_CHANGED();
-      const kept = SIGNING_SECRETS.filter((name) =>
-        DESTINATIONS[name].every((field) => input[field] === saved[field]),
-      );
-      const settings = { ...Object.fromEntries(kept.map((name) => [name, saved[name]])), ...input };
-      const problems = [...findProblems(settings)];
-      for (const path of trustsNewCa(saved, input) ? kept : [])
-        if (saved[path] !== undefined && input[path] === undefined)
-          problems.push({ path, problem: 'is missing', fix: requestHints.newCa.en });
-      if (problems.length > 0) throw invalidConfig('signing', problems);
-      return JSON.stringify({ settings, demoCa } satisfies SigningConfig);
-    };
-    await this.save(rewrite, by);
-  }
-
-  protected parse({ version, json }: StoredConfig): ActiveConfig {
-    return { ...(JSON.parse(json) as SigningConfig), version };
-  }
+/** @throws CONSENT_NOT_SET_UP until the settings have been saved. */
+export async function getSigningConfig(copy: CopyOf<typeof consentSettings>): Promise<ActiveConfig> {
+  await copy.load();
+  const { demoCa, ...active } = copy.active;
+  if (demoCa === undefined) throw consentErrors.CONSENT_NOT_SET_UP();
+  return { ...active, demoCa };
 }
 
 export async function readConsentSettings(context: DataContext): Promise<ConsentSettingsView> {
-  const stored = new ConsentSettingsStore(context);
-  await stored.refresh();
-  return stored.view;
-}
-
-/**
- * An omitted secret is kept, unless its destination has changed.
- * @throws CONFIG_INVALID, CONSENT_SETTINGS_CHANGED
- */
-export async function saveConsentSettings(
-  context: BusinessClientContext,
-  { settings, version, by }: SettingsEdit<ConsentSettings>,
-): Promise<ConsentSettingsView> {
-  const stored = new ConsentSettingsStore(context);
-  await stored.put(settings, version, by);
-  await announceSettings(context);
-  return stored.view;
+  const { version, settings } = await consentSettings.read(context);
+  const secretNames: readonly string[] = SIGNING_SECRETS.filter((name) => name in settings);
+  const shown = Object.entries(settings).filter(([name]) => !secretNames.includes(name));
+  return {
+    version,
+    settings: version === 0 ? null : (Object.fromEntries(shown) as ConsentSettings),
+    secretNames,
+  };
 }

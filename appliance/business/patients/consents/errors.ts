@@ -107,16 +107,6 @@ export const consentErrors = defineErrors({
       zh: '模板不存在或已停用，请另选。',
     },
   },
-  CONSENT_SETTINGS_CHANGED: {
-    message: 'the signing settings were changed by another user',
-    action: 'Reload them and make your change again.',
-    retryable: false,
-    status: 409,
-    page: {
-      en: 'Another user has changed the signing settings. Reload the page and make your change again.',
-      zh: '其他用户已修改签章设置。请刷新页面后重新修改。',
-    },
-  },
   CONSENT_TEMPLATE_CHANGED: {
     message: 'a later version of a template with this ID exists',
     action: 'Reload the page and make your change again, or choose another ID.',

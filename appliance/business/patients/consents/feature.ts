@@ -16,7 +16,8 @@ import type { CodesPort, SmsPort } from '../../base/sms-port.js';
 import type { PatientAccess } from '../access/feature.js';
 import { ConsentDocuments, sha256Of } from './consent-documents.js';
 import { ConsentLinks } from './consent-links.js';
-import { ConsentSettingsStore } from './consent-settings.js';
+import type { CopyOf } from '../../base/settings.js';
+import { consentSettings, getSigningConfig } from './consent-settings.js';
 import { ConsentStore, summaryOf } from './consent-store.js';
 import { consentErrors } from './errors.js';
 import { PatientVisits } from './patient-visits.js';
@@ -39,14 +40,14 @@ export class ConsentsFeature implements Feature {
   readonly #context: FeatureContext;
   readonly #his: PatientAccess;
   readonly #codes: CodesPort;
-  readonly #settings: ConsentSettingsStore;
+  readonly #settings: CopyOf<typeof consentSettings>;
   readonly #consents: ConsentStore;
   readonly #documents: ConsentDocuments;
   readonly #links: ConsentLinks;
   #checks = 0;
 
   constructor(context: FeatureContext, { sms, codes, his }: Parts) {
-    const [settings, consents] = [new ConsentSettingsStore(context), new ConsentStore(context)];
+    const [settings, consents] = [consentSettings.follow(context), new ConsentStore(context)];
     this.#context = context;
     this.#his = his;
     this.#settings = settings;
@@ -78,7 +79,7 @@ export class ConsentsFeature implements Feature {
         run: async () => {
           if (!this.#context.dataKey.isLoaded) return AGAIN;
           await this.#settings.load();
-          return this.#settings.active === undefined ? IDLE : this.#documents.findWork();
+          return this.#settings.active.version === 0 ? IDLE : this.#documents.findWork();
         },
       },
     ];
@@ -92,7 +93,7 @@ export class ConsentsFeature implements Feature {
     const [settings, documents] = [this.#settings, this.#documents];
     return {
       testConsentSigning: async () => {
-        const config = await settings.refresh().then(() => settings.get());
+        const config = await settings.refresh().then(() => getSigningConfig(settings));
         const result = await this.#limitChecks(() => documents.sign(config, { isRetry: true }, CHECK_MS));
         return { problem: 'problem' in result ? result.problem : null };
       },
@@ -113,7 +114,7 @@ export class ConsentsFeature implements Feature {
   async #send(request: ParamsOf<ConsentsContract['sendConsent']>): Promise<Consent> {
     const { template, details, patientRef, callId = null, callerNumber = '', sender, clinician } = request;
     this.#requireServing();
-    const { settings } = await this.#settings.get();
+    const { settings } = await getSigningConfig(this.#settings);
     const { ref, patient } = await this.#his.getCurrentAddressee(patientRef);
     const { id, name = '', birthDate = '' } = patient;
     const wallMs = Math.floor(this.#context.clock.wallMs());
@@ -151,7 +152,10 @@ export class ConsentsFeature implements Feature {
       this.#documents.wake();
       return changed;
     }
-    const [{ settings }, known] = await Promise.all([this.#settings.get(), readConsent(this.#context, id)]);
+    const [{ settings }, known] = await Promise.all([
+      getSigningConfig(this.#settings),
+      readConsent(this.#context, id),
+    ]);
     // The number may have been corrected in the HIS.
     const { patient } = await this.#his.getCurrentAddressee(known.patientRef);
     const phone = await this.#chooseNumber(patient, known.phone);
@@ -180,11 +184,11 @@ export class ConsentsFeature implements Feature {
 
   async #verify(pdf: string): Promise<ResultOf<ConsentsContract['verifyConsentPdf']>> {
     await this.#settings.load();
-    const { settings, demoCa } = this.#settings.active ?? {};
+    const { settings, demoCa } = this.#settings.active;
     const key = await findByHash(this.#context, sha256Of(pdf));
     // The settings may no longer list the CA that has signed an old document.
     const earlier = key && (await readSignedPdf(this.#context, key));
-    const roots = [settings?.trustedRoots, demoCa?.root, earlier?.roots].join('\n');
+    const roots = [settings.trustedRoots, demoCa?.root, earlier?.roots].join('\n');
     const verification = await runSigner({ job: 'verify', pdf, roots }, this.#context.clock, CHECK_MS);
     if ('problem' in verification)
       throw consentErrors.CONSENT_CHECK_FAILED({ problem: verification.problem });

@@ -6,7 +6,8 @@ import { DOCUMENT_KINDS, SIGNATURE_PAD, SIGNER_RELATIONS } from '#cluster/schema
 import type { FeatureContext } from '../../base/feature.js';
 import type { ConsentDocuments } from './consent-documents.js';
 import type { ConsentLinks, Link } from './consent-links.js';
-import type { ConsentSettingsStore } from './consent-settings.js';
+import type { CopyOf } from '../../base/settings.js';
+import { getSigningConfig, type consentSettings } from './consent-settings.js';
 import type { Change, ConsentStore } from './consent-store.js';
 import {
   DRAWING_LENGTH_MAX,
@@ -22,7 +23,7 @@ type Request = ParamsOf<ConsentPageContract['consentPage']>;
 
 interface Parts {
   readonly consents: ConsentStore;
-  readonly settings: ConsentSettingsStore;
+  readonly settings: CopyOf<typeof consentSettings>;
   readonly links: ConsentLinks;
   readonly documents: ConsentDocuments;
 }
@@ -127,7 +128,11 @@ export class PatientVisits {
       hasCode: link.hasCode,
     } as const;
     if (form.get('do') === 'code') {
-      const isSent = await links.sendCode(link, phone, (await settings.get()).settings.codeTemplateId);
+      const isSent = await links.sendCode(
+        link,
+        phone,
+        (await getSigningConfig(settings)).settings.codeTemplateId,
+      );
       return isSent ? { ...page, hasCode: true } : { ...page, problem: 'tooManyCodes' };
     }
     if (form.get('do') === 'verify') return { ...page, problem: 'wrongCode' };
@@ -150,7 +155,7 @@ export class PatientVisits {
     if (signature === undefined) return { step: 'read', consent, session, problem: 'incomplete' };
     const signed = await consents.change(consent.id, { kind: 'signed', browser }, { signature });
     try {
-      await links.send(signed, (await settings.get()).settings);
+      await links.send(signed, (await getSigningConfig(settings)).settings);
       return { step: 'end', message: 'signed' };
     } catch (error) {
       this.#context.log.warn(

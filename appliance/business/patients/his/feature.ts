@@ -18,7 +18,9 @@ import { AppointmentDesk } from '../appointments/appointment-desk.js';
 import { SlotSearch, type CancelledClinics } from '../appointments/slot-search.js';
 import { decideAlarms, describeInterface } from './his-status.js';
 import { ChangePoller } from '../connectors/interfaces/change-poller.js';
+import type { CopyOf } from '../../base/settings.js';
 import { InterfaceConfigs } from '../connectors/interfaces/interface-configs.js';
+import { storedInterfaces } from '../connectors/interfaces/stored-interfaces.js';
 import { InterfaceLinks, type InterfaceLinksOptions } from '../connectors/interfaces/interface-links.js';
 import { MessageLog } from '../connectors/interfaces/message-log.js';
 import { ListPoller } from '../connectors/polling/list-poller.js';
@@ -73,7 +75,8 @@ export class HisFeature implements Feature {
   readonly parts: HisParts;
   readonly #context: FeatureContext;
   readonly #patientMessages: PatientMessagesPort;
-  readonly #configs: InterfaceConfigs;
+  readonly #configs: CopyOf<typeof storedInterfaces>;
+  readonly #editor: InterfaceConfigs;
   readonly #keys: IndexKeys;
   readonly #ingest: IndexIngest;
   readonly #reviews: ReviewList;
@@ -100,15 +103,16 @@ export class HisFeature implements Feature {
   ) {
     this.#context = context;
     this.#patientMessages = patientMessages;
-    this.#configs = new InterfaceConfigs(context);
+    this.#configs = storedInterfaces.follow(context);
+    this.#editor = new InterfaceConfigs(context, this.#configs);
     this.#numberPlan = new NumberPlanSource(context.store);
     const keys = new IndexKeys(() => {
-      const { active } = this.#configs;
+      const { indexKey } = this.#configs.active;
       const numberPlan = this.#numberPlan.current;
-      return active && numberPlan && { indexKey: active.indexKey, numberPlan };
+      return indexKey === undefined ? undefined : numberPlan && { indexKey, numberPlan };
     });
     const writer = new IndexWriter(context, keys, () =>
-      (this.#configs.active?.interfaces ?? []).flatMap((one) =>
+      this.#configs.active.settings.flatMap((one) =>
         one.kind === 'hl7' ? (one.assigningAuthority ?? []) : [],
       ),
     );
@@ -220,7 +224,7 @@ export class HisFeature implements Feature {
   }
 
   get statusFields(): Partial<BusinessStatus> {
-    const configs = this.#configs.active?.interfaces ?? [];
+    const configs = this.#configs.active.settings;
     return {
       interfaces: configs.map((config) =>
         describeInterface(config, this.#links, this.#backlog, this.parts.queue),
@@ -244,7 +248,7 @@ export class HisFeature implements Feature {
 
   get #panel(): Handlers<HisContract> {
     const [configs, links, messages, table, cards] = [
-      this.#configs,
+      this.#editor,
       this.#links,
       this.#messages,
       this.#table,
@@ -262,7 +266,7 @@ export class HisFeature implements Feature {
       loadSlice: async (request) =>
         (await import('../patient-index/bulk/bulk-load.js')).loadSlice(this.#context, this.#bulk, request),
       interfaces: async () => {
-        await configs.refresh();
+        await this.#configs.refresh();
         return configs.list();
       },
       checkInterface: async ({ config, version }) => ({
@@ -278,7 +282,7 @@ export class HisFeature implements Feature {
         );
       },
       testInterfaces: async () => {
-        await configs.load();
+        await this.#configs.load();
         return { tests: await Promise.all(this.#enabled.map((config) => links.test(config))) };
       },
       messages: async (filter) => ({ messages: await messages.list(filter) }),
@@ -317,7 +321,7 @@ export class HisFeature implements Feature {
     } finally {
       await this.#applyConfigs();
     }
-    if (this.#configs.active === undefined) return IDLE;
+    if (this.#configs.active.version === 0) return IDLE;
     this.#backlog = await this.#table.readBacklog();
     // Patients are hardly ever deleted, and COUNT(*) would read the whole table.
     const [row] = await store.readReplica([
@@ -343,7 +347,7 @@ export class HisFeature implements Feature {
   }
 
   get #enabled(): readonly InterfaceConfig[] {
-    return this.#configs.active?.interfaces.filter(({ isEnabled }) => isEnabled) ?? [];
+    return this.#configs.active.settings.filter(({ isEnabled }) => isEnabled);
   }
 
   /** A node that is not serving closes its listeners, so that the HIS keeps its messages or tries another address. */
@@ -354,9 +358,9 @@ export class HisFeature implements Feature {
 
   async #afterChange(change: Promise<void>): Promise<InterfaceList> {
     await change;
-    await this.#numberPlan.load();
+    await Promise.all([this.#configs.readAtLeader(), this.#numberPlan.load()]);
     await this.#applyConfigs();
-    return this.#configs.list();
+    return this.#editor.list();
   }
 
   async #decide(id: string, state: 'waiting' | 'discarded'): Promise<typeof DONE> {

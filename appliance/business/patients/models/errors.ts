@@ -41,11 +41,4 @@ export const modelErrors = defineErrors({
     retryable: false,
     page: { zh: '转写中还没有来电人的话。请手动填写，或在来电人说话后重试。' },
   },
-  MODEL_SETTINGS_CHANGED: {
-    message: 'another user has changed the settings of the models',
-    action: 'Reload them and make your change again.',
-    retryable: false,
-    status: 409,
-    page: { zh: '其他用户已修改模型设置。请刷新页面后重新修改。' },
-  },
 });

@@ -9,7 +9,8 @@ import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../..
 import type { Understander } from '../assistant/understander.js';
 import { modelErrors } from './errors.js';
 import { HospitalModels } from './hospital-models.js';
-import { ModelSettingsStore } from './model-settings.js';
+import type { CopyOf } from '../../base/settings.js';
+import { modelSettings } from './model-settings.js';
 import { isReply } from './model/commands.js';
 import { ServerGuard } from './server-guard.js';
 
@@ -17,14 +18,14 @@ export class ModelsFeature implements Feature {
   readonly rpc: FeatureRpc;
   readonly jobs: readonly Job[];
   readonly #context: FeatureContext;
-  readonly #settings: ModelSettingsStore;
+  readonly #settings: CopyOf<typeof modelSettings>;
   #guards:
     | { readonly version: number; readonly understanding: ServerGuard; readonly voice: ServerGuard }
     | undefined;
 
   constructor(context: FeatureContext) {
     this.#context = context;
-    this.#settings = new ModelSettingsStore(context);
+    this.#settings = modelSettings.follow(context);
     this.jobs = [this.#settings.job];
     this.rpc = {
       calls: serve(VOICE_CONTRACT, {

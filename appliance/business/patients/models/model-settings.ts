@@ -1,22 +1,12 @@
 /** Keeps the settings of the hospital's models, which are versioned and encrypted in the store. */
 import { isCertificate } from '#cluster/base/ca-file.js';
 import { requestHints } from '#cluster/base/request-hints.js';
-import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
-import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
-import type { BusinessClientContext, DataContext } from '../../base/context.js';
+import type { Problem } from '#cluster/schema/problems.js';
+import type { DataContext } from '../../base/context.js';
 import { describeNewDestination, type Receiver } from '../../base/new-destination.js';
-import { announceSettings, StoredSettings, type SettingsEdit } from '../../base/stored-settings.js';
-import { modelErrors } from './errors.js';
+import { defineSettings, type Versioned } from '../../base/settings.js';
 import { modelHints } from './model/hints.js';
 import type { ModelServer, ModelSettings, ModelSettingsView } from './schemas.js';
-
-type Edit = SettingsEdit<ModelSettings>;
-type Active = Pick<Edit, 'version' | 'settings'>;
-
-const INITIAL: Active = {
-  version: 0,
-  settings: { uses: { understanding: false, notes: false, voice: false }, understandingDeadlineMs: 1500 },
-};
 
 /** The model's name counts, because a gateway chooses the provider by it. So does the key, which is an account there. */
 function identify(server: ModelServer | undefined): string | undefined {
@@ -55,49 +45,26 @@ function findProblems({ language, voice, uses }: ModelSettings): readonly Proble
   return problems;
 }
 
-export class ModelSettingsStore extends StoredSettings<Active> {
-  constructor(context: DataContext) {
-    super(context, 'models', INITIAL);
-  }
+export const modelSettings = defineSettings<ModelSettings>({
+  kind: 'models',
+  initial: { uses: { understanding: false, notes: false, voice: false }, understandingDeadlineMs: 1500 },
+  complete: (input, { settings: saved }) => ({
+    ...input,
+    ...(input.language && { language: withSavedKey(input.language, saved.language) }),
+    ...(input.voice && { voice: withSavedKey(input.voice, saved.voice) }),
+  }),
+  findProblems,
+});
 
-  /**
-   * Validates an edit, and adds the saved keys that it keeps.
-   * @throws CONFIG_INVALID, MODEL_SETTINGS_CHANGED
-   */
-  async complete({ settings, version }: Edit): Promise<ModelSettings> {
-    await this.readAtLeader();
-    if (version !== this.active.version) throw modelErrors.MODEL_SETTINGS_CHANGED();
-    const problems = findProblems(settings);
-    if (problems.length > 0) throw invalidConfig('models', problems);
-    const { language, voice } = settings;
-    const saved = this.active.settings;
-    return {
-      ...settings,
-      ...(language && { language: withSavedKey(language, saved.language) }),
-      ...(voice && { voice: withSavedKey(voice, saved.voice) }),
-    };
-  }
-
-  put(edit: Edit): Promise<void> {
-    return this.save(async () => JSON.stringify(await this.complete(edit)), edit.by);
-  }
-
-  protected parse({ version, json }: StoredConfig): Active {
-    return { version, settings: JSON.parse(json) as ModelSettings };
-  }
-}
+export const saveModelSettings = modelSettings.save;
 
 /** Returns the settings with their keys, from this node's replica. */
 export async function loadModelSettings(context: DataContext): Promise<ModelSettings> {
-  const stored = new ModelSettingsStore(context);
-  await stored.readReplica();
-  return stored.active.settings;
+  return (await modelSettings.readReplica(context)).settings;
 }
 
 export async function readModelSettings(context: DataContext): Promise<ModelSettingsView> {
-  const stored = new ModelSettingsStore(context);
-  await stored.refresh();
-  const { version, settings } = stored.active;
+  const { version, settings } = await modelSettings.read(context);
   const { language, voice } = settings;
   return {
     version,
@@ -112,21 +79,18 @@ export async function readModelSettings(context: DataContext): Promise<ModelSett
 
 /**
  * Describes the change if a second person must approve it. Removing a server or a use needs no approval.
- * @throws CONFIG_INVALID, MODEL_SETTINGS_CHANGED
+ * @throws CONFIG_INVALID, PANEL_CONFLICT
  */
-export async function findNewModelDestination(context: DataContext, edit: Edit): Promise<string | null> {
-  const stored = new ModelSettingsStore(context);
-  const settings = await stored.complete(edit);
+export async function findNewModelDestination(
+  context: DataContext,
+  edit: Versioned<ModelSettings>,
+): Promise<string | null> {
+  const saved = await modelSettings.read(context);
+  const settings = await modelSettings.accept(context, edit, saved);
   const next = receiverOf(settings);
-  const kept = Object.entries(receiverOf(stored.active.settings)).filter(([name]) => Boolean(next[name]));
+  const kept = Object.entries(receiverOf(saved.settings)).filter(([name]) => Boolean(next[name]));
   const uses = Object.entries(settings.uses).flatMap(([use, isOn]) => (isOn ? use : []));
   const servers = [settings.language, settings.voice].map((one) => one && `${one.url} “${one.model}”;`);
   const shown = [...servers, `uses: ${uses.join(', ') || 'none'}`];
   return describeNewDestination(context.dataKey, shown, Object.fromEntries(kept), next);
-}
-
-/** @throws CONFIG_INVALID, MODEL_SETTINGS_CHANGED */
-export async function saveModelSettings(context: BusinessClientContext, edit: Edit): Promise<void> {
-  await new ModelSettingsStore(context).put(edit);
-  await announceSettings(context);
 }

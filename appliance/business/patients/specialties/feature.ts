@@ -29,7 +29,8 @@ import {
 } from './model/decide-queue.js';
 import { offersOf, policyOf, proposeRows } from './model/offers.js';
 import type { SpecialtyRow } from './schemas.js';
-import { StoredTable } from './stored-table.js';
+import type { CopyOf } from '../../base/settings.js';
+import { specialtyTable } from './stored-table.js';
 
 interface SpecialtiesOptions {
   readonly readings: Readings;
@@ -57,7 +58,7 @@ export class SpecialtiesFeature implements Feature {
   readonly jobs: readonly Job[];
   readonly #context: FeatureContext;
   readonly #options: SpecialtiesOptions;
-  readonly #table: StoredTable;
+  readonly #table: CopyOf<typeof specialtyTable>;
   readonly #routing: NumberPlanSource;
   #indexed: { readonly approval: string; readonly policy: GuidancePolicy };
   #proposed: { readonly names: string; readonly rows: readonly SpecialtyRow[] } | undefined;
@@ -65,7 +66,7 @@ export class SpecialtiesFeature implements Feature {
   constructor(context: FeatureContext, options: SpecialtiesOptions) {
     this.#context = context;
     this.#options = options;
-    this.#table = new StoredTable(context);
+    this.#table = specialtyTable.follow(context);
     this.#routing = new NumberPlanSource(context.store);
     this.#indexed = { approval: '', policy: { readings: options.readings } };
     this.jobs = [
@@ -82,7 +83,7 @@ export class SpecialtiesFeature implements Feature {
 
   /** The hospital's approved words. It stays the same object for as long as the version does, so it is indexed once. */
   get policy(): GuidancePolicy {
-    const { approved } = this.#table.active;
+    const { approved } = this.#table.active.settings;
     // Two sites may have given out the same number during a disaster.
     const approval = [approved?.version, approved?.wallMs].join();
     if (approved !== null && approval !== this.#indexed.approval)
@@ -105,7 +106,8 @@ export class SpecialtiesFeature implements Feature {
    * clinician has approved the table, they are only those that the patient has named.
    */
   async findOffers({ matches }: Pick<Guidance, 'matches'>): Promise<readonly Offer[]> {
-    const allowed = this.#table.active.approved === null ? matches.filter(({ isNamed }) => isNamed) : matches;
+    const allowed =
+      this.#table.active.settings.approved === null ? matches.filter(({ isNamed }) => isNamed) : matches;
     return allowed.length === 0
       ? []
       : offersOf(
@@ -146,12 +148,12 @@ export class SpecialtiesFeature implements Feature {
   }
 
   get #approvedRows(): readonly SpecialtyRow[] {
-    return this.#table.active.approved?.rows ?? [];
+    return this.#table.active.settings.approved?.rows ?? [];
   }
 
   /** Returns the approved table, or else the HIS's clinics by their names. */
   async #getRows(): Promise<readonly SpecialtyRow[]> {
-    if (this.#table.active.approved !== null) return this.#approvedRows;
+    if (this.#table.active.settings.approved !== null) return this.#approvedRows;
     const clinics = (await this.#options.listClinics())
       .filter(({ doctor }) => doctor === undefined)
       .map(({ department }) => ({ ...department, departments: [] }));
@@ -180,7 +182,7 @@ export class SpecialtiesFeature implements Feature {
     const day = understood.findLast(({ when }) => when?.from !== undefined)?.when?.from;
     return {
       offers: codes.length === 0 ? [] : offersOf(await this.#getRows(), codes),
-      isApproved: this.#table.active.approved !== null,
+      isApproved: this.#table.active.settings.approved !== null,
       ...(day !== undefined && { day }),
     };
   }

@@ -3,12 +3,11 @@
  * and the approved version are one document, which makes an approval atomic.
  */
 import { nowOf } from '#cluster/base/clock.js';
-import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
-import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
-import { announceSettings, StoredSettings } from '../../base/stored-settings.js';
+import { checkVersion, defineSettings } from '../../base/settings.js';
 import { specialtyHints } from './model/hints.js';
 import { isOffered, listChanged, listUnapproved, normaliseRows, rowOf, withRow } from './model/rows.js';
 import {
@@ -21,41 +20,27 @@ import {
 
 type Editor = Pick<Actor, 'name'>;
 
-const EMPTY: SpecialtyTable = { revision: 0, draft: [], approved: null };
-
-export class StoredTable extends StoredSettings<SpecialtyTable> {
-  constructor(context: DataContext) {
-    super(context, 'specialties', EMPTY);
-  }
-
-  /** @returns The table before the change. */
-  async change(edit: (table: SpecialtyTable) => SpecialtyTable, by: string): Promise<SpecialtyTable> {
-    let before = EMPTY;
-    let written: string | undefined;
-    await this.save((json) => {
-      // The store retries a write whose answer was lost, and then finds its own text.
-      if (written === undefined || json !== written) {
-        before = json === undefined ? EMPTY : this.parse({ json });
-        written = JSON.stringify(edit(before));
-      }
-      return Promise.resolve(written);
-    }, by);
-    return before;
-  }
-
-  protected parse({ json }: Pick<StoredConfig, 'json'>): SpecialtyTable {
-    return JSON.parse(json) as SpecialtyTable;
-  }
-}
+export const specialtyTable = defineSettings<SpecialtyTable>({
+  kind: 'specialties',
+  initial: { revision: 0, draft: [], approved: null },
+});
 
 export async function readSpecialties(context: DataContext): Promise<SpecialtyTable> {
-  const stored = new StoredTable(context);
-  await stored.refresh();
-  return stored.active;
+  return (await specialtyTable.read(context)).settings;
 }
 
-function checkRevision(table: SpecialtyTable, revision: number): void {
-  if (table.revision !== revision) throw requestErrors.PANEL_CONFLICT({ what: 'the specialty table' });
+/** @returns The table before the change. */
+async function changeTable(
+  context: DataContext,
+  by: string,
+  edit: (table: SpecialtyTable) => SpecialtyTable,
+): Promise<SpecialtyTable> {
+  let before!: SpecialtyTable;
+  await specialtyTable.change(context, by, (saved) => {
+    before = saved.settings;
+    return { ...saved, settings: edit(before) };
+  });
+  return before;
 }
 
 function checkRows(rows: readonly SpecialtyRow[], departmentIds: readonly (string | undefined)[]): void {
@@ -95,11 +80,11 @@ export async function saveSpecialties(
   { revision, rows }: EditedSpecialties,
 ): Promise<string[]> {
   const known = context.directory().departments.map(({ id }) => id);
-  const before = await new StoredTable(context).change((table) => {
-    checkRevision(table, revision);
+  const before = await changeTable(context, editor.name, (table) => {
+    checkVersion('specialties', revision, table.revision);
     checkRows(rows, [...known, ...table.draft.map(({ departmentId }) => departmentId)]);
     return withDraft(table, rows, 'rows');
-  }, editor.name);
+  });
   return listChanged(before.draft, normaliseRows(rows));
 }
 
@@ -114,7 +99,7 @@ export async function addDraftExample(
   { code, text }: SpecialtyExample,
 ): Promise<void> {
   const without = (texts: readonly string[]): string[] => texts.filter((one) => one !== text.trim());
-  await new StoredTable(context).change((table) => {
+  await changeTable(context, editor.name, (table) => {
     const rows = table.draft.map((row) => ({
       ...row,
       phrases: without(row.phrases),
@@ -122,7 +107,7 @@ export async function addDraftExample(
     }));
     const row = rowOf(rows, code);
     return withDraft(table, withRow(rows, { ...row, examples: [...row.examples, text] }), 'text');
-  }, editor.name);
+  });
 }
 
 /**
@@ -137,13 +122,16 @@ export async function approveSpecialties(
   revision: number,
 ): Promise<{ readonly version: number; readonly changed: readonly string[] }> {
   const nextVersion = ({ approved }: SpecialtyTable): number => (approved?.version ?? 0) + 1;
-  const before = await new StoredTable(context).change((table) => {
-    checkRevision(table, revision);
+  const before = await changeTable(context, clinician.name, (table) => {
+    checkVersion('specialties', revision, table.revision);
     if (table.approved === null && !table.draft.some(isOffered))
       throw badField('revision', 'the draft offers no specialty', specialtyHints.nothingMapped.en);
-    const approval = { version: nextVersion(table), by: clinician.displayName, wallMs: nowOf(context.clock) };
+    const approval = {
+      version: nextVersion(table),
+      by: clinician.displayName,
+      wallMs: nowOf(context.clock),
+    };
     return { ...table, approved: { ...approval, rows: table.draft } };
-  }, clinician.name);
-  await announceSettings(context);
+  });
   return { version: nextVersion(before), changed: listUnapproved(before) };
 }

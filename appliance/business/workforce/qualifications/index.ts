@@ -14,6 +14,6 @@ export { qualificationErrors } from './errors.js';
 export { decideLicence, openCertificate, recheckLicence, uploadLicence } from './licences.js';
 export { readNotices, readOverview } from './overview.js';
 export { planSetting, prepareLicence, retireQualifications } from './qualification-store.js';
-export { findRegistry, saveRegistry } from './registry.js';
+export { findRegistry, readRegistryRevision, saveRegistry } from './registry.js';
 export { endOverride, grantOverride, savePolicy, saveQueueRule } from './requirements.js';
 export { QualificationUpkeep } from './upkeep.js';

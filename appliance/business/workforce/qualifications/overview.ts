@@ -1,6 +1,7 @@
 /** Describes licences, training and eligibility for an account. */
 import { dayOf, daysLeftUntil } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import {
   decideEligibility,
   findCourseValidUntil,
@@ -129,9 +130,12 @@ export async function readOverview(context: QualificationContext, actor: Actor):
       isInTransition: nowWallMs < (endsWallMs ?? Infinity),
       recheckDays,
       isRecheckEnforced,
+      revision: revisionOf(facts.policy),
     },
     hasRegistry: isRegistrySet,
-    rules: directory().departments.map((department) => ruleOf(facts, department)),
+    rules: directory()
+      .departments.map((department) => ruleOf(facts, department))
+      .map((rule) => ({ ...rule, revision: revisionOf(rule) })),
     courses,
     agents: listVisibleAgents(context, actor).map(describeAgent),
   };

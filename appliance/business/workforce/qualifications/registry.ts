@@ -2,6 +2,7 @@
 import { nowOf } from '#cluster/base/clock.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { sendHttp } from '#cluster/outbound/http.js';
 import { trustsNewCa } from '#cluster/outbound/new-ca.js';
@@ -28,6 +29,10 @@ const SELECT = "SELECT json FROM qualification_settings WHERE name = 'registry' 
 
 export async function hasRegistry(context: DataContext): Promise<boolean> {
   return (await context.store.readLatest([SELECT])).length > 0;
+}
+
+export async function readRegistryRevision(context: DataContext): Promise<string> {
+  return revisionOf(await context.store.readLatest([SELECT]));
 }
 
 /** @throws DATA_KEY_WRONG, DATA_KEY_DAMAGED_VALUE */

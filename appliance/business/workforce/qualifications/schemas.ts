@@ -132,9 +132,10 @@ export const Overview = frozen(
       isInTransition: Type.Boolean(),
       recheckDays: Type.Integer(),
       isRecheckEnforced: Type.Boolean(),
+      revision: Type.String(),
     }),
     hasRegistry: Type.Boolean(),
-    rules: Type.Array(Type.Object({ departmentId: Type.String(), ...rule })),
+    rules: Type.Array(Type.Object({ departmentId: Type.String(), ...rule, revision: Type.String() })),
     courses: Type.Array(
       Type.Object({
         courseId: Type.String(),

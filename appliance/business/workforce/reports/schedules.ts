@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { nowOf } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import { claimDue } from '#cluster/store/claim.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
@@ -178,6 +179,7 @@ export class Schedules {
       ...row,
       owner: this.#context.accounts.nameOf(row.accountId),
       settings: JSON.parse(json) as ScheduleInput,
+      revision: revisionOf([row.accountId, json]),
       problem: problem === null ? null : (JSON.parse(problem) as SendProblem),
     };
   }

@@ -153,6 +153,7 @@ export const ScheduleView = Type.Object({
   accountId: Type.String({ description: 'The account whose departments the report covers.' }),
   owner: Type.String(),
   settings: ScheduleInput,
+  revision: Type.String(),
   dueWallMs: Type.Number(),
   sentWallMs: nullable(Type.Number()),
   problem: nullable(ProblemView),

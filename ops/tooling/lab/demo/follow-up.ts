@@ -1,6 +1,11 @@
 /** Two approved follow-up plans, which enrol the patients whom the demo HIS reports at its start, and 60 days of outcomes. */
 import { readChatSettings } from '#appliance/business/channels/chat/index.js';
-import { approvePlan, saveFollowUpSettings, savePlan } from '#appliance/business/channels/follow-up/index.js';
+import {
+  approvePlan,
+  readFollowUpSettings,
+  saveFollowUpSettings,
+  savePlan,
+} from '#appliance/business/channels/follow-up/index.js';
 import { EXAMPLE_PLANS } from '#appliance/business/channels/follow-up/model/examples.js';
 import { progressOf, type Answer } from '#appliance/business/channels/follow-up/model/questionnaire.js';
 import type { Plan } from '#appliance/business/channels/follow-up/schemas.js';
@@ -128,16 +133,16 @@ export async function addDemoFollowUp(context: DemoContext): Promise<void> {
     return;
   const { publicUrl } = (await readChatSettings(context)).settings;
   const template = (await readSmsSettings(context)).settings.templates.find(({ id }) => id === 'follow-up');
-  await saveFollowUpSettings(
-    context,
-    {
+  await saveFollowUpSettings(context, {
+    settings: {
       ...(publicUrl && { publicUrl }),
       ...(template && { templateId: template.id }),
       fromHour: 0,
       toHour: 24,
     },
-    'demo',
-  );
+    version: (await readFollowUpSettings(context)).version,
+    by: 'demo',
+  });
   const allClinics = context.directory().departments.flatMap(({ id }) => (id === 'appointments' ? id : []));
   if ((await readClinicMap(context)).version === 0)
     await saveClinicMap(context, { ...CLINIC_MAP, allClinics }, 'demo');

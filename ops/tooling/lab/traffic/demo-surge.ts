@@ -17,9 +17,9 @@ const HANG_UP_AFTER_MS = 40_000;
 
 export async function saveDemoSurgePlan(box: Box): Promise<void> {
   const nodeId = box.site.nodes[0]?.id ?? '';
-  const { plan, version } = await box.runService(nodeId, 'readSurgePlan');
+  const { settings, version } = await box.runService(nodeId, 'readSurgePlan');
   await box.runService(nodeId, 'saveSurgePlan', {
-    plan: { ...plan, isAutomatic: true, agents: AGENTS, trunkIds: ['backup'] },
+    settings: { ...settings, isAutomatic: true, agents: AGENTS, trunkIds: ['backup'] },
     version,
     by: 'lab',
   });

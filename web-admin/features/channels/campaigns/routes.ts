@@ -2,7 +2,15 @@
 import Type from 'typebox';
 import { seesFullNumbers, type Actor } from '#appliance/business/base/model/actor.js';
 import { AGENT_ROLES, callerScopeOf, OUTCOME_READERS } from '#appliance/business/base/model/roles.js';
-import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import {
+  editedSettings,
+  flag,
+  frozen,
+  nullable,
+  SavedVersion,
+  strict,
+  text,
+} from '#appliance/business/base/schemas.js';
 import { readAttendance } from '#appliance/business/channels/attendance/index.js';
 import { Attendance } from '#appliance/business/channels/attendance/schemas.js';
 import {
@@ -25,6 +33,7 @@ import { ContactLimit } from '#appliance/business/channels/contact-limit/schemas
 import { findSupervisor } from '#appliance/business/patients/access/index.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { requestHints } from '#cluster/base/request-hints.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import { fillHint } from '#cluster/base/text-table.js';
 import type { CallTask, CampaignSettings } from '#cluster/contracts/campaigns.js';
 import {
@@ -275,12 +284,17 @@ export const routes = {
         smsPreview: nullable(Type.String()),
         callPreview: nullable(Type.String()),
         doNotContact: Type.Integer(),
+        revision: Type.String(),
         needsApproval: Type.Boolean({ description: 'Its reach needs a second person before it starts.' }),
       }),
     ),
     async handle({ context, account, params }) {
       const campaign = await getCampaign(context, account, params.id);
-      return { ...campaign, needsApproval: needsApprovalToStart(campaign) };
+      return {
+        ...campaign,
+        revision: revisionOf(campaign.settings),
+        needsApproval: needsApprovalToStart(campaign),
+      };
     },
   }),
   'POST /api/campaigns/:id': route({
@@ -289,6 +303,8 @@ export const routes = {
     access: REMINDER_MANAGERS,
     params: IdParams,
     body: Type.Object(SETTINGS, strict),
+    revision: async ({ context, account, params }) =>
+      revisionOf((await getCampaign(context, account, params.id)).settings),
     async handle({ parts, context, account, params: { id }, body, audit }) {
       await editCampaign(context, account, id, body, approvalFor(parts, account));
       audit('campaignEdited', id, { name: body.name });
@@ -362,16 +378,21 @@ export const routes = {
   'GET /api/contact-limit': route({
     summary: 'Get the most contacts that campaigns, surveys and follow-up plans make with one patient',
     access: CAMPAIGN_VIEWERS,
-    response: ContactLimit,
+    response: editedSettings(ContactLimit),
     handle: ({ context }) => readContactLimit(context),
   }),
   'POST /api/contact-limit': route({
     summary: 'Set the contact limit; audited',
     access: CONTACT_LIMIT_EDITORS,
-    body: ContactLimit,
-    async handle({ context, account, body, audit }) {
-      await saveContactLimit(context, body, account.name);
-      audit('contactLimitChanged', '', { perDay: String(body.perDay), perWeek: String(body.perWeek) });
+    body: editedSettings(ContactLimit),
+    response: SavedVersion,
+    async handle({ context, account, body: { version, ...settings }, audit }) {
+      const saved = await saveContactLimit(context, { settings, version, by: account.name });
+      audit('contactLimitChanged', '', {
+        perDay: String(settings.perDay),
+        perWeek: String(settings.perWeek),
+      });
+      return { version: saved };
     },
   }),
   'GET /api/call-lists': route({

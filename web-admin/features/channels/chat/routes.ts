@@ -1,7 +1,7 @@
 /** Routes for the web chat's settings and status. Patients use the public listener, never this API. */
 import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
-import { editedSettings, frozen, nullable } from '#appliance/business/base/schemas.js';
+import { editedSettings, frozen, nullable, SavedVersion } from '#appliance/business/base/schemas.js';
 import {
   readChatCounts,
   readChatSettings,
@@ -38,12 +38,14 @@ export const routes = {
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
     body: editedSettings(ChatSettingsSchema),
+    response: SavedVersion,
     async handle({ context, account, body: { version, ...settings }, audit }) {
-      await saveChatSettings(context, { settings, version, by: account.name });
+      const saved = await saveChatSettings(context, { settings, version, by: account.name });
       audit('chatSettingsSaved', settings.isEnabled ? 'enabled' : 'disabled', {
         chatOrigins: settings.allowedOrigins.join(' '),
         chatRetentionDays: String(settings.retentionDays),
       });
+      return { version: saved };
     },
   }),
   'GET /api/chat/status': route({

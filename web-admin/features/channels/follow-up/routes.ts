@@ -1,7 +1,15 @@
 /** Routes for follow-up plans, their patients and the agents' calls. */
 import Type from 'typebox';
 import { AGENT_ROLES, callerScopeOf, OUTCOME_READERS } from '#appliance/business/base/model/roles.js';
-import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import {
+  editedSettings,
+  flag,
+  frozen,
+  nullable,
+  SavedVersion,
+  strict,
+  text,
+} from '#appliance/business/base/schemas.js';
 import {
   approvePlan,
   checkLinkTemplate,
@@ -124,20 +132,22 @@ export const routes = {
   'GET /api/follow-up/settings': route({
     summary: 'Get the contact hours and the address of the links',
     access: PLAN_MANAGERS,
-    response: FollowUpSettings,
+    response: editedSettings(FollowUpSettings),
     handle: ({ context }) => readFollowUpSettings(context),
   }),
   'POST /api/follow-up/settings': route({
     summary: 'Set the contact hours and the address of the links; audited',
     access: FOLLOW_UP_SETTERS,
-    body: FollowUpSettings,
-    async handle({ parts, context, account, body, audit }) {
-      await checkLinkTemplate(context, body);
-      const link = { saved: (await readFollowUpSettings(context)).publicUrl, next: body.publicUrl };
-      await withWordingApproval(parts, account, link, () =>
-        saveFollowUpSettings(context, body, account.name),
+    body: editedSettings(FollowUpSettings),
+    response: SavedVersion,
+    async handle({ parts, context, account, body: { version, ...settings }, audit }) {
+      await checkLinkTemplate(context, settings);
+      const link = { saved: (await readFollowUpSettings(context)).publicUrl, next: settings.publicUrl };
+      const saved = await withWordingApproval(parts, account, link, () =>
+        saveFollowUpSettings(context, { settings, version, by: account.name }),
       );
-      audit('followUpSettingsChanged', '', { followUpUrl: body.publicUrl ?? '' });
+      audit('followUpSettingsChanged', '', { followUpUrl: settings.publicUrl ?? '' });
+      return { version: saved };
     },
   }),
   'POST /api/follow-up/enrolments/search': route({

@@ -2,7 +2,14 @@
 import Type from 'typebox';
 import { numberFor, type Actor } from '#appliance/business/base/model/actor.js';
 import { isApiClient, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
-import { editedSettings, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import {
+  editedSettings,
+  frozen,
+  nullable,
+  SavedVersion,
+  strict,
+  text,
+} from '#appliance/business/base/schemas.js';
 import {
   addCallbackToken,
   cancelMessages,
@@ -166,6 +173,7 @@ export const routes = {
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
     body: editedSettings(SmsSettingsSchema),
+    response: SavedVersion,
     async handle({ parts, context, identity, account, body: { version, ...settings }, audit }) {
       const { kind, host, url = '' } = settings.gateway;
       if (settings.isEnabled)
@@ -173,7 +181,7 @@ export const routes = {
       const edit = { settings, version, by: account.name };
       const subject = await findNewSmsDestination(context, edit);
       const save = () => saveSmsSettings(context, edit);
-      await (subject === null
+      const saved = await (subject === null
         ? save()
         : withApproval(identity, account, { kind: 'smsDestination', subject }, save));
       const portal = settings.reportPortal?.url;
@@ -181,6 +189,7 @@ export const routes = {
         destination: `${kind} ${host ?? (URL.canParse(url) ? new URL(url).origin : '')}`.trim(),
         ...(portal !== undefined && { reportPortal: portal }),
       });
+      return { version: saved };
     },
   }),
   'POST /api/sms/callback-token': route({

@@ -1,7 +1,7 @@
 /** Routes for the surge plan. */
 import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
-import { editedSettings, nullable, strict } from '#appliance/business/base/schemas.js';
+import { editedSettings, nullable, SavedVersion, strict } from '#appliance/business/base/schemas.js';
 import { readSurgePlan, readSurgeStatus, saveSurgePlan } from '#appliance/business/channels/surge/index.js';
 import type { SurgeStatus } from '#appliance/business/channels/surge/schemas.js';
 import { maskNumber } from '#cluster/base/masks.js';
@@ -71,7 +71,7 @@ export const routes = {
     access: SURGE_MANAGERS,
     response: Type.Object({ version: Type.Integer(), plan: SurgePlanSchema }),
     async handle({ context, account }) {
-      const { version, plan } = await readSurgePlan(context);
+      const { version, settings: plan } = await readSurgePlan(context);
       if (OPERATOR_ROLES.some((role) => account.roles.includes(role))) return { version, plan };
       const agents = plan.agents.map((agent) => ({ ...agent, number: maskNumber(agent.number) }));
       return { version, plan: { ...plan, agents } };
@@ -82,17 +82,19 @@ export const routes = {
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
     body: editedSettings(SurgePlanSchema),
+    response: SavedVersion,
     async handle({ parts, context, account, body: { version, ...plan }, audit }) {
       const backups = context.directory().trunks.filter(({ backupFor }) => backupFor !== undefined);
       if (!plan.trunkIds.every((trunkId) => backups.some(({ id }) => id === trunkId))) {
         const [problem, fix] = ['a trunk is not a backup', configHints.backupTrunks.en];
         throw badField('trunkIds', problem, fix);
       }
-      const next = describeNewMessage(parts, (await readSurgePlan(context)).plan, plan);
-      await withWordingApproval(parts, account, { saved: undefined, next }, () =>
-        saveSurgePlan(context, { plan, version, by: account.name }),
+      const next = describeNewMessage(parts, (await readSurgePlan(context)).settings, plan);
+      const saved = await withWordingApproval(parts, account, { saved: undefined, next }, () =>
+        saveSurgePlan(context, { settings: plan, version, by: account.name }),
       );
-      audit('surgePlanSaved', version + 1, { state: plan.isAutomatic ? 'enabled' : 'disabled' });
+      audit('surgePlanSaved', saved, { state: plan.isAutomatic ? 'enabled' : 'disabled' });
+      return { version: saved };
     },
   }),
   'POST /api/surge/start': route({

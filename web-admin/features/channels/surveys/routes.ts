@@ -1,7 +1,7 @@
 /** Routes for the survey settings and results. The business process keeps the settings. */
 import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
-import { editedSettings, frozen, nullable } from '#appliance/business/base/schemas.js';
+import { editedSettings, frozen, nullable, SavedVersion } from '#appliance/business/base/schemas.js';
 import {
   countUnsentLinks,
   findResponse,
@@ -40,7 +40,7 @@ export const routes = {
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
     body: editedSettings(SurveySettingsSchema),
-    response: SettingsView,
+    response: SavedVersion,
     async handle({ parts, context, account, body: { version, ...settings }, audit }) {
       const { isOutside, url = '' } = settings.links;
       if (isOutside) await checkDestinations(parts, account, { 'links.url': url });
@@ -48,12 +48,12 @@ export const routes = {
         saved: (await readSurveySettings(context)).settings.links.url,
         next: settings.links.url,
       };
-      const view = await withWordingApproval(parts, account, link, () =>
+      const next = await withWordingApproval(parts, account, link, () =>
         saveSurveySettings(context, { settings, version, by: account.name }),
       );
       const details = isOutside ? { destination: url } : {};
-      audit('surveySettingsSaved', view.version, details);
-      return view;
+      audit('surveySettingsSaved', next, details);
+      return { version: next };
     },
   }),
   'GET /api/surveys/status': route({

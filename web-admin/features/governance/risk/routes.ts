@@ -5,7 +5,15 @@
 import Type from 'typebox';
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { Actor } from '#appliance/business/base/model/actor.js';
-import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import {
+  editedSettings,
+  flag,
+  frozen,
+  nullable,
+  SavedVersion,
+  strict,
+  text,
+} from '#appliance/business/base/schemas.js';
 import {
   addEntry,
   checkFeed,
@@ -45,6 +53,7 @@ import { SelfServiceLimits } from '#appliance/business/patients/access/schemas.j
 import { DAY_MS } from '#cluster/base/durations.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import { findDate } from '#cluster/base/written-text.js';
 import { AGAIN } from '#cluster/jobs/job.js';
 import { RISK_LISTS } from '#cluster/schema/risk.js';
@@ -143,17 +152,21 @@ export const routes = {
   'GET /api/risk/limits': route({
     summary: 'Read the budgets of SMS codes and the limits of self-service bookings',
     access: RISK_VIEWERS,
-    response: SelfServiceLimits,
+    response: editedSettings(SelfServiceLimits),
     handle: ({ context }) => readSelfServiceLimits(context),
   }),
   'POST /api/risk/limits': route({
     summary: 'Set the budgets of SMS codes and the limits of self-service bookings; audited',
     access: RISK_MANAGERS,
-    body: SelfServiceLimits,
-    async handle({ context, account, body, audit }) {
-      await saveSelfServiceLimits(context, body, account.name);
-      const detail = Object.fromEntries(Object.entries(body).map(([name, value]) => [name, String(value)]));
+    body: editedSettings(SelfServiceLimits),
+    response: SavedVersion,
+    async handle({ context, account, body: { version, ...settings }, audit }) {
+      const saved = await saveSelfServiceLimits(context, { settings, version, by: account.name });
+      const detail = Object.fromEntries(
+        Object.entries(settings).map(([name, value]) => [name, String(value)]),
+      );
       audit('selfServiceLimitsChanged', '', detail);
+      return { version: saved };
     },
   }),
   'POST /api/risk/numbers/search': route({
@@ -223,13 +236,19 @@ export const routes = {
     summary: 'List the rule packs, their publishers and the feed',
     access: RISK_VIEWERS,
     response: frozen(
-      Type.Object({ packs: Type.Array(PackView), source: PackSource, feedCheck: nullable(FeedCheck) }),
+      Type.Object({
+        packs: Type.Array(PackView),
+        source: PackSource,
+        revision: Type.String(),
+        feedCheck: nullable(FeedCheck),
+      }),
     ),
     async handle({ context, identity, account }) {
       const settings = await readSettings(context);
       const mayApprove = (ids: readonly string[]) =>
         findRefusal(identity, peopleOf(account, ids)) === undefined;
-      return { ...settings, packs: await listPacks(context, settings.source, mayApprove) };
+      const packs = await listPacks(context, settings.source, mayApprove);
+      return { ...settings, revision: revisionOf(settings.source), packs };
     },
   }),
   'POST /api/risk/packs': route({
@@ -261,6 +280,7 @@ export const routes = {
     summary: 'Replace the trusted publishers and the address of the feed',
     access: RISK_SOURCE_MANAGERS,
     body: PackSource,
+    revision: async ({ context }) => revisionOf((await readSettings(context)).source),
     async handle({ parts, context, account, body, audit }) {
       const { feedUrl, publishers } = body;
       if (feedUrl !== '' && !isFeedUrl(feedUrl))

@@ -41,7 +41,7 @@ import {
 } from '#appliance/business/governance/sharing/schemas.js';
 import { admit } from '#appliance/business/patients/access/index.js';
 import { requestHints } from '#cluster/base/request-hints.js';
-import { sha256Of } from '#cluster/base/sha256.js';
+import { revisionOf, sha256Of } from '#cluster/base/sha256.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { stateOf } from '../../recording/recordings/model/access-request.js';
 import { sharingContextOf } from './context.js';
@@ -122,6 +122,10 @@ export const routes = {
     params: partnerId,
     bodyBytesMax: 4 * KEY_LENGTH_MAX,
     body: PartnerInput,
+    revision: async ({ sharing, params }) =>
+      revisionOf(
+        (await readPartners(sharing, 'latest')).find(({ partnerId }) => partnerId === params.partnerId),
+      ),
     async handle({ applyPartner, sharing, account, params, body }) {
       await applyPartner(account, await revisePartner(sharing, params.partnerId, body));
     },

@@ -1,4 +1,5 @@
 import Type from 'typebox';
+import { editedSettings, SavedVersion } from '#appliance/business/base/schemas.js';
 import {
   previewReportRelease,
   readReportRelease,
@@ -43,17 +44,20 @@ export const routes = {
     summary: 'Replace the map; it applies at once, also to running campaigns and plans; audited',
     access: CLINIC_MAPPERS,
     body: EditedClinicMap,
+    response: SavedVersion,
     async handle({ context, account, body, audit }) {
-      const [before, after] = [linesOf(await saveClinicMap(context, body, account.name)), linesOf(body)];
+      const saved = await saveClinicMap(context, body, account.name);
+      const [before, after] = [linesOf(saved.before), linesOf(body)];
       for (const code of new Set([...before.keys(), ...after.keys()]))
         if (before.get(code) !== after.get(code))
           audit('clinicMapped', code, { clinicDepartments: after.get(code) || '–' });
+      return { version: saved.version };
     },
   }),
   'GET /api/report-release': route({
     summary: 'Get which reports patients may read online',
     access: REPORT_RELEASE_READERS,
-    response: ReportRelease,
+    response: editedSettings(ReportRelease),
     handle: ({ context }) => readReportRelease(context),
   }),
   'GET /api/report-release/preview': route({
@@ -66,18 +70,20 @@ export const routes = {
     summary:
       'Replace the rules at once, also for links that have been sent; a new address needs the approval `reportAddress`; audited',
     access: REPORT_RELEASERS,
-    body: ReportRelease,
-    async handle({ context, identity, account, body, audit }) {
-      const { publicUrl, version } = await readReportRelease(context);
-      const save = () => saveReportRelease(context, body, account.name);
+    body: editedSettings(ReportRelease),
+    response: SavedVersion,
+    async handle({ context, identity, account, body: { version, ...rules }, audit }) {
+      const before = await readReportRelease(context);
+      const save = () => saveReportRelease(context, { settings: rules, version, by: account.name });
       // With a later version, the address would have been compared with rules that the save does not replace.
-      const isKept = body.publicUrl === publicUrl && body.version <= version;
-      await (isKept || body.publicUrl === ''
+      const isKept = rules.publicUrl === before.publicUrl && version <= before.version;
+      const saved = await (isKept || rules.publicUrl === ''
         ? save()
-        : withApproval(identity, account, { kind: 'reportAddress', subject: body.publicUrl }, save));
-      audit('reportReleaseChanged', body.publicUrl);
+        : withApproval(identity, account, { kind: 'reportAddress', subject: rules.publicUrl }, save));
+      audit('reportReleaseChanged', rules.publicUrl);
       for (const kind of REPORT_KINDS)
-        if (body.kinds[kind].isReleased) audit('reportKindReleased', '', { releasedKind: kind });
+        if (rules.kinds[kind].isReleased) audit('reportKindReleased', '', { releasedKind: kind });
+      return { version: saved };
     },
   }),
 };

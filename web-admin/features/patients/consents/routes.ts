@@ -4,7 +4,14 @@
  */
 import Type from 'typebox';
 import { AGENT_ROLES, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
-import { editedSettings, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import {
+  editedSettings,
+  frozen,
+  nullable,
+  SavedVersion,
+  strict,
+  text,
+} from '#appliance/business/base/schemas.js';
 import {
   callPatientsOf,
   admit,
@@ -114,16 +121,16 @@ export const routes = {
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
     body: editedSettings(ConsentSettingsSchema),
-    response: frozen(SettingsView),
+    response: SavedVersion,
     async handle({ parts, context, account, body: { version, ...settings }, audit }) {
       const { serviceUrl, timeStampUrl } = settings;
       await checkDestinations(parts, account, { serviceUrl, timeStampUrl });
       const saved = (await readConsentSettings(context)).settings?.publicUrl;
-      const view = await withWordingApproval(parts, account, { saved, next: settings.publicUrl }, () =>
+      const next = await withWordingApproval(parts, account, { saved, next: settings.publicUrl }, () =>
         saveConsentSettings(context, { settings, version, by: account.name }),
       );
-      audit('signingSettingsSaved', view.version, { signingProvider: settings.provider });
-      return view;
+      audit('signingSettingsSaved', next, { signingProvider: settings.provider });
+      return { version: next };
     },
   }),
   'POST /api/consents/test': route({

@@ -1,7 +1,7 @@
 /** Routes for the hospital's own models: their settings, state and tests, and the draft of a call note. */
 import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
-import { editedSettings, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { editedSettings, nullable, SavedVersion, strict, text } from '#appliance/business/base/schemas.js';
 import { modelErrors } from '#appliance/business/patients/models/errors.js';
 import {
   findNewModelDestination,
@@ -69,19 +69,21 @@ export const routes = {
     access: OPERATOR_ROLES,
     bodyBytesMax: 64 * 1024,
     body: editedSettings(ModelSettings),
+    response: SavedVersion,
     async handle({ parts, context, identity, account, body: { version, ...settings }, audit }) {
       const { language, voice, uses } = settings;
       await checkDestinations(parts, account, { 'language.url': language?.url, 'voice.url': voice?.url });
       const edit = { settings, version, by: account.name };
       const subject = await findNewModelDestination(context, edit);
       const save = () => saveModelSettings(context, edit);
-      await (subject === null
+      const saved = await (subject === null
         ? save()
         : withApproval(identity, account, { kind: 'modelDestination', subject }, save));
       const used = Object.entries(uses).flatMap(([use, isOn]) => (isOn ? use : []));
       audit('modelSettingsSaved', used.join(' '), {
         destination: [language?.url, voice?.url].filter(Boolean).join(' '),
       });
+      return { version: saved };
     },
   }),
   'GET /api/models/status': route({

@@ -39,6 +39,7 @@ import {
   TicketSummary,
   TicketView,
 } from '#appliance/business/patients/tickets/schemas.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
 import { callParams, contactParams } from '../../telephony/calls/schemas.js';
@@ -213,16 +214,19 @@ export const routes = {
   'GET /api/ticket-settings': route({
     summary: 'Get the SLA targets, and the accounts to which tickets can be assigned',
     access: TICKET_READERS,
-    response: frozen(Type.Object({ targets: SlaTargets, assignees: Type.Array(Assignee) })),
-    handle: async ({ context }) => ({
-      targets: await readSlaTargets(context),
-      assignees: listAssignees(context),
-    }),
+    response: frozen(
+      Type.Object({ targets: SlaTargets, revision: Type.String(), assignees: Type.Array(Assignee) }),
+    ),
+    async handle({ context }) {
+      const targets = await readSlaTargets(context);
+      return { targets, revision: revisionOf(targets), assignees: listAssignees(context) };
+    },
   }),
   'PUT /api/ticket-settings': route({
     summary: 'Set the SLA targets of new tickets',
     access: SLA_EDITORS,
     body: Type.Object({ targets: SlaTargets }, strict),
+    revision: ({ context }) => readSlaTargets(context).then(revisionOf),
     async handle({ context, body: { targets }, audit }) {
       await saveSlaTargets(context, targets);
       const saved = targets.map((one) =>

@@ -5,6 +5,7 @@ import { nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { method } from '#cluster/base/contract.js';
 import * as rpc from '#cluster/base/params.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import { VIEWERS_AND_API_CLIENTS } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
@@ -59,6 +60,7 @@ function describeChannel(alerts: AlertService, channel: Channel): ChannelView {
     severity,
     sendsApprovals: tellsApprovers(channel),
     isEnabled,
+    revision: revisionOf(channel),
     ...describeDelivery(alerts, channel),
   };
   const settings = alerts.channels.findSettings(channel);
@@ -160,6 +162,7 @@ export const routes = {
     access: OPERATOR_ROLES,
     params: ChannelParams,
     body: ChannelInput,
+    revision: ({ alerts, params }) => alerts.channels.get(params.channelId).then(revisionOf),
     async handle({ parts, alerts, account, params, body, audit }) {
       await checkDestinations(parts, account, addressesOf(body));
       await alerts.channels.save(body, await alerts.channels.get(params.channelId));

@@ -103,6 +103,7 @@ export interface ChannelSummary extends Pick<ChannelInput, keyof typeof COMMON_F
 
 export const ChannelView = Type.Object({
   channelId: Type.String(),
+  revision: Type.String(),
   ...COMMON_FIELDS,
   ...PUBLIC_SETTINGS,
   /** The rest of a webhook's address often contains a key. */

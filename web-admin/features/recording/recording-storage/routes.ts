@@ -2,6 +2,7 @@
 import Type from 'typebox';
 import { nullable } from '#appliance/business/base/schemas.js';
 import { isOperatingError, type OperatingError } from '#cluster/base/errors.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import type { S3Settings } from '#cluster/contracts/recorder.js';
 import { panelErrors } from '#web-admin/errors.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
@@ -44,6 +45,15 @@ async function changeS3(archives: Archives, request: S3Request): Promise<void> {
   await recorders[0].ask('setS3', request);
 }
 
+async function readS3(archives: Archives) {
+  const results = await Promise.allSettled(getResponding(archives).map(({ ask }) => ask('s3Settings')));
+  const [newest] = results
+    .flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []))
+    .toSorted((one, other) => other.updatedWallMs - one.updatedWallMs);
+  if (newest === undefined) throw panelErrors.PANEL_NO_RECORDER();
+  return { settings: newest.settings, revision: revisionOf(newest.updatedWallMs) };
+}
+
 const route = routeWith<Parts>();
 
 export const routes = {
@@ -64,15 +74,8 @@ export const routes = {
   'GET /api/recording-storage/s3': route({
     summary: 'Get the S3 settings, without the secret',
     access: STORAGE_VIEWERS,
-    response: Type.Object({ settings: nullable(Type.Object(S3_FIELDS)) }),
-    async handle({ archives }) {
-      const results = await Promise.allSettled(getResponding(archives).map(({ ask }) => ask('s3Settings')));
-      const [newest] = results
-        .flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []))
-        .toSorted((one, other) => other.updatedWallMs - one.updatedWallMs);
-      if (newest === undefined) throw panelErrors.PANEL_NO_RECORDER();
-      return { settings: newest.settings };
-    },
+    response: Type.Object({ settings: nullable(Type.Object(S3_FIELDS)), revision: Type.String() }),
+    handle: ({ archives }) => readS3(archives),
   }),
   'POST /api/recording-storage/s3/test': route({
     summary: 'Test S3 settings from every node, without saving them',
@@ -103,6 +106,7 @@ export const routes = {
     summary: 'Test and save the S3 settings',
     access: STORAGE_EDITORS,
     body: S3Input,
+    revision: async ({ archives }) => (await readS3(archives)).revision,
     async handle({ parts, archives, account, body, audit }) {
       await checkDestinations(parts, account, { endpoint: body.endpoint });
       await changeS3(archives, { settings: body });

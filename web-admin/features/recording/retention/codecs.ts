@@ -1,5 +1,6 @@
 /** The codec in which each retention class is recorded (ADR 101). The recorders follow it in the store. */
 import { nowOf } from '#cluster/base/clock.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import { codecsOf, planCodec, SELECT_CODECS, type RecordingCodecs } from '#cluster/store/recording-codecs.js';
 import { CLASSES } from '../keys/model/retention-classes.js';
 import type { CodecsView } from './schemas.js';
@@ -12,6 +13,7 @@ export async function describeCodecs(parts: Parts): Promise<CodecsView> {
   );
   return {
     codecs,
+    revision: revisionOf(codecs),
     nodes: archives.all
       .flatMap(({ id, status }) => (status?.compression ? { nodeId: id, ...status.compression } : []))
       .toSorted((one, other) => one.nodeId.localeCompare(other.nodeId)),

@@ -5,6 +5,7 @@
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import type { Approval, RetentionChange } from '#cluster/contracts/key-vault.js';
 import type { ReadLevel } from '#cluster/store/store-port.js';
 import type { Store } from '#cluster/store/store.js';
@@ -61,8 +62,10 @@ export class Periods {
     const { vaults, identity } = this.#deps;
     const { cache } = identity.options;
     const pending = await this.#find('pending', 'weak').catch(() => this.#find('pending', 'none'));
+    const years = findYears(vaults) ?? null;
     return {
-      years: findYears(vaults) ?? null,
+      years,
+      revision: revisionOf([years, pending?.change]),
       pending:
         pending === undefined
           ? null

@@ -76,6 +76,10 @@ export const routes = {
     summary: 'Change the retention periods; a shorter period takes effect once two people have signed',
     access: ['complianceOfficer'],
     body: Type.Object({ ...yearsByClass, reason }, strict),
+    revision: async ({ vaults, periods }) => {
+      await vaults.refresh();
+      return (await periods.describe()).revision;
+    },
     async handle({ periods, account, body: { reason, ...years } }) {
       await periods.propose(account.accountId, years, reason);
     },
@@ -105,6 +109,7 @@ export const routes = {
     summary: 'Choose the codecs of new recordings; emergency calls are always recorded in G.711',
     access: ['complianceOfficer'],
     body: Type.Object({ ...codecsByClass, reason }, strict),
+    revision: async ({ parts }) => (await describeCodecs(parts)).revision,
     async handle({ parts, account, body: { reason, ...codecs } }) {
       await changeCodecs(parts, account.accountId, codecs, reason);
     },

@@ -19,6 +19,7 @@ export const yearsByClass = { emergency: years, outpatient: years, inpatient: ye
 
 export const PeriodsView = Type.Object({
   years: nullable(Type.Object(yearsByClass, { description: 'Null if no vault is responding.' })),
+  revision: Type.String(),
   pending: nullable(
     Type.Object({
       change: Type.Object(
@@ -40,6 +41,7 @@ export const codecsByClass = { emergency: codec, outpatient: codec, inpatient: c
 
 export const CodecsView = Type.Object({
   codecs: Type.Object(codecsByClass),
+  revision: Type.String(),
   nodes: Type.Array(
     Type.Object({
       nodeId: Type.String(),

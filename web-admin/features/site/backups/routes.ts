@@ -8,6 +8,7 @@ import { CONSOLE_ACTOR, OPERATOR_ROLES } from '#appliance/business/base/model/ro
 import { strict, text } from '#appliance/business/base/schemas.js';
 import { createClient } from '#cluster/base/contract.js';
 import { requestHints } from '#cluster/base/request-hints.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import { BackupCopies } from '#ops/backup/backup-copies.js';
 import { BackupFolder } from '#ops/backup/backup-folder.js';
 import {
@@ -146,6 +147,7 @@ export function backupsOf(parts: BackupParts): Backups {
       return {
         backups,
         schedule: state?.schedule ?? null,
+        revision: revisionOf(state?.schedule),
         nextWallMs: state?.nextWallMs ?? null,
         kitWallMs: state?.key?.kitWallMs ?? null,
       };
@@ -268,6 +270,7 @@ export const routes = {
       'Set the time of the daily backup, and how many are kept; keeping fewer needs the approval `keepFewerBackups`, and `never` needs `stopBackups`',
     access: OPERATOR_ROLES,
     body: Schedule,
+    revision: ({ backupJob }) => backupJob.getSchedule().then(revisionOf),
     async handle({ identity, backupJob, account, body, audit }) {
       const { every, time, keepDays, keepMonths } = body;
       const save = (): Promise<void> => backupJob.save(body);

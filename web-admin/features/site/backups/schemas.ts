@@ -36,6 +36,7 @@ export const BackupsView = frozen(
       }),
     ),
     schedule: nullable(Schedule),
+    revision: Type.String(),
     nextWallMs: nullable(Type.Number()),
     kitWallMs: nullable(Type.Number({ description: 'When the current recovery kit was last saved.' })),
   }),
@@ -71,6 +72,7 @@ const Coverage = Type.Object({
 export const TargetView = frozen(
   Type.Object({
     location: nullable(Type.Object(locationFields)),
+    revision: Type.String(),
     lockDays: nullable(Type.Integer({ description: "The bucket's default retention when it was set." })),
     status: nullable(
       Type.Object({

@@ -2,6 +2,7 @@
 import Type from 'typebox';
 import { CONSOLE_ACTOR, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { frozen } from '#appliance/business/base/schemas.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import { TARGET_CONTRACT, type OfferedBackup } from '#ops/backup/contract.js';
 import { parseShare, serverOf } from '#ops/backup/share/share-location.js';
 import { testShare } from '#ops/backup/share/share-target.js';
@@ -18,6 +19,7 @@ import {
   removeSetting,
   saveLocation,
   type TargetLocation,
+  type TargetSetting,
 } from '#ops/backup/target/target-setting.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
@@ -80,6 +82,10 @@ export function setUpTarget(parts: Parts, services: TargetServices): void {
   addTargetJobs(parts, services);
 }
 
+/** The time stands for the secret. */
+const revisionOfTarget = (setting: TargetSetting | undefined): string =>
+  revisionOf(setting && [withoutSecret(setting.location), setting.savedWallMs]);
+
 const route = routeWith<Parts, { readonly services: TargetServices }>();
 
 export const targetRoutes = {
@@ -96,6 +102,7 @@ export const targetRoutes = {
             ? null
             : { endedWallMs: scrub.endedWallMs, ...scrub.counts },
         location: setting === undefined ? null : withoutSecret(setting.location),
+        revision: revisionOfTarget(setting),
         lockDays: setting?.lockDays ?? null,
         status: status ?? null,
         history: history ?? null,
@@ -111,6 +118,7 @@ export const targetRoutes = {
       'Set the backup target, once for each approval `backupTarget`; without a secret, the stored one stays',
     access: OPERATOR_ROLES,
     body: TargetInput,
+    revision: ({ services }) => findSetting(services, 'latest').then(revisionOfTarget),
     async handle({ parts, identity, services, account, body, audit }) {
       const location = parseLocation(body, (await findSetting(services, 'latest'))?.location);
       if (location.kind === 's3') await checkDestinations(parts, account, { endpoint: location.endpoint });

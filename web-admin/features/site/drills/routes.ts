@@ -7,6 +7,7 @@ import { CONSOLE_ACTOR, OPERATOR_ROLES } from '#appliance/business/base/model/ro
 import { strict, text } from '#appliance/business/base/schemas.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import { expiresWallMsOf } from '#cluster/pki/credentials.js';
 import { DRILLS_CONTRACT, type SiteStatus } from '#ops/drill/contract.js';
 import type { Params } from '#ops/runner/plan.js';
@@ -172,6 +173,7 @@ export const routes = {
             choices: drill.choices(site.snapshot()),
             needsApproval: drill.steps === undefined,
             schedule: state?.schedule ?? null,
+            revision: revisionOf(state?.schedule),
             nextWallMs: state?.nextWallMs ?? null,
             isPostponed: state?.isPostponed ?? false,
           };
@@ -195,6 +197,8 @@ export const routes = {
     access: OPERATOR_ROLES,
     params,
     body: Schedule,
+    revision: async ({ drillJob, params: { kind } }) =>
+      revisionOf((await drillJob.read(kind, getDrill(kind), 'weak')).schedule),
     async handle({ drillJob, params: { kind }, body, audit }) {
       getDrill(kind);
       const { every, day, time } = body;

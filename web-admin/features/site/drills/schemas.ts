@@ -28,6 +28,7 @@ export const DrillView = frozen(
       description: 'It is started by an approval of the same kind, with the node as subject.',
     }),
     schedule: nullable(Schedule),
+    revision: Type.String(),
     isPostponed: Type.Boolean({
       description: 'An earlier start is skipped, because the site is less than a day old.',
     }),

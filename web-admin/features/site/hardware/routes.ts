@@ -5,6 +5,7 @@ import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { strict, text } from '#appliance/business/base/schemas.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import type { HardwareStatus } from '#cluster/contracts/hardware.js';
 import {
   findInvalidUpsField,
@@ -49,12 +50,15 @@ function listMachines({ live, vaults, settings }: Parts): readonly Machine[] {
   }));
 }
 
-function findStatus(
-  { commands, peers }: Parts,
-  { id, isRemoteNode }: Machine,
-): Promise<HardwareStatus | null> {
+function getMachine(parts: Parts, node: string): Machine {
+  const machine = listMachines(parts).find(({ id }) => id === node);
+  if (machine === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'machine', id: node });
+  return machine;
+}
+
+function readStatus({ commands, peers }: Parts, { id, isRemoteNode }: Machine): Promise<HardwareStatus> {
   const request = ['host', 'hardwareStatus', { hostId: id }] as const;
-  return (isRemoteNode ? peers.command(id, ...request) : commands.ask(...request)).catch(() => null);
+  return isRemoteNode ? peers.command(id, ...request) : commands.ask(...request);
 }
 
 /** The text that the second person approves. It has no secrets. */
@@ -73,7 +77,7 @@ export function setUp(parts: Parts): void {
     ),
   );
   const update = async (machine: Machine): Promise<void> => {
-    const status = await findStatus(parts, machine);
+    const status = await readStatus(parts, machine).catch(() => null);
     if (status !== null)
       raised.set(machine.id, { alarms: decideHardwareAlarms(machine.id, status), atMs: clock.monotonicMs() });
   };
@@ -98,11 +102,15 @@ export const routes = {
     response: Type.Array(MachineHardware),
     handle: ({ parts, live }) =>
       Promise.all(
-        listMachines(parts).map(async (machine) => ({
-          id: machine.id,
-          hasPartner: findPartnerId(live.siteSnapshot(), machine.id) !== undefined,
-          status: await findStatus(parts, machine),
-        })),
+        listMachines(parts).map(async (machine) => {
+          const status = await readStatus(parts, machine).catch(() => null);
+          return {
+            id: machine.id,
+            hasPartner: findPartnerId(live.siteSnapshot(), machine.id) !== undefined,
+            status,
+            revision: revisionOf(status?.power.settings),
+          };
+        }),
       ),
   }),
   'PUT /api/hardware/:node/ups': route({
@@ -110,10 +118,11 @@ export const routes = {
     access: OPERATOR_ROLES,
     params: Type.Object({ node: text(8, requestHints.nodeId.en) }, strict),
     body: UpsInput,
+    revision: async ({ parts, params }) =>
+      revisionOf((await readStatus(parts, getMachine(parts, params.node))).power.settings),
     async handle({ parts, identity, live, commands, peers, account, params: { node }, body, audit }) {
       await checkDestinations(parts, account, { host: body });
-      const machine = listMachines(parts).find(({ id }) => id === node);
-      if (machine === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'machine', id: node });
+      const machine = getMachine(parts, node);
       const missing = findInvalidUpsField(body);
       if (missing !== undefined) throw badField(missing, 'is missing', hints[missing].en);
       if (body.kind === 'partner' && findPartnerId(live.siteSnapshot(), node) === undefined)

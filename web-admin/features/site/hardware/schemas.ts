@@ -87,6 +87,7 @@ export const MachineHardware = frozen(
   Type.Object({
     id: Type.String(),
     hasPartner: Type.Boolean(),
+    revision: Type.String(),
     status: nullable(
       Type.Object(
         {

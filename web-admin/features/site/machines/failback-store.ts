@@ -2,7 +2,7 @@
 import type { Store } from '#cluster/store/store.js';
 
 export async function readFailbackMinutes(store: Store): Promise<number> {
-  const [row] = await store.readReplica(['SELECT * FROM failback_setting']);
+  const [row] = await store.readLatest(['SELECT * FROM failback_setting']);
   return row?.after_minutes ?? 0;
 }
 

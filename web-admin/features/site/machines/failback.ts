@@ -2,6 +2,7 @@
 import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { strict } from '#appliance/business/base/schemas.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import { VIEWERS } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { findFaults } from '../drills/drill-site.js';
@@ -53,7 +54,7 @@ export function setUpFailback({
       isReady: isHealthy && (isAddressHome || (await operations.findUnfinished()).length === 0),
       isAddressHome,
       wasTakenOver: snapshot.takeovers.find(({ homeNodeId }) => homeNodeId === node)?.isPlanned === false,
-      afterMinutes: isAddressHome ? 0 : await readFailbackMinutes(store).catch(() => 0),
+      afterMinutes: isAddressHome ? 0 : await readFailbackMinutes(store.toleratingLag()).catch(() => 0),
       nowMs: clock.monotonicMs(),
     });
     state = decided.state;
@@ -75,13 +76,17 @@ export const failbackRoutes = {
   'GET /api/failback': route({
     summary: 'Get the time after which a healthy node takes its service address back',
     access: VIEWERS,
-    response: Failback,
-    handle: async ({ store }) => ({ afterMinutes: await readFailbackMinutes(store) }),
+    response: Type.Object({ ...Failback.properties, revision: Type.String() }),
+    async handle({ pageStore }) {
+      const afterMinutes = await readFailbackMinutes(pageStore);
+      return { afterMinutes, revision: revisionOf(afterMinutes) };
+    },
   }),
   'PUT /api/failback': route({
     summary: 'Set the time after which a healthy node takes its service address back',
     access: OPERATOR_ROLES,
     body: Failback,
+    revision: ({ store }) => readFailbackMinutes(store).then(revisionOf),
     async handle({ store, settings, body: { afterMinutes }, audit }) {
       await saveFailbackMinutes(store, afterMinutes);
       audit('failbackChanged', settings.siteId, { afterMinutes: String(afterMinutes) });

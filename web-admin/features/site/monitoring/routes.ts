@@ -74,6 +74,7 @@ export const routes = {
     summary: 'Test and set the syslog server, with the approval `changeSyslogSnmp`',
     access: OPERATOR_ROLES,
     body: SyslogInput,
+    revision: ({ commands }) => commands.ask('host', 'settingRevision', { name: 'syslog' }),
     async handle({ parts, account, body, audit }) {
       await checkDestinations(parts, account, { host: body });
       const cas = trustedCasOf(body.caCertificate);
@@ -92,6 +93,7 @@ export const routes = {
     summary: 'Set the SNMPv3 user and start the agents, with the approval `changeSyslogSnmp`',
     access: OPERATOR_ROLES,
     body: SnmpInput,
+    revision: ({ commands }) => commands.ask('host', 'settingRevision', { name: 'snmp' }),
     async handle({ parts, commands, account, body, audit }) {
       if (!(await commands.ask('host', 'monitoringStatus')).isSnmpInstalled)
         throw badField('user', 'snmpd is not installed', hints.noAgent.en);

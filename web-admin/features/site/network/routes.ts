@@ -4,6 +4,7 @@ import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { strict, text } from '#appliance/business/base/schemas.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
+import { revisionOf } from '#cluster/base/sha256.js';
 import { NetworkSchema } from '#cluster/schema/network.js';
 import { networkErrors } from '#ops/network/errors.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
@@ -55,6 +56,11 @@ function assertIdle(site: DrillSite, hostId: string): void {
     throw machineErrors.NODE_NOT_IDLE({ node: hostId });
 }
 
+async function readNetwork(parts: Parts, site: DrillSite, hostId: string) {
+  const status = await site.command(await getRelay(parts, site, hostId), 'host', 'networkStatus', { hostId });
+  return { ...status, revision: revisionOf(status.settings) };
+}
+
 const route = routeWith<Parts, ReturnType<typeof setUp>>();
 
 export const routes = {
@@ -71,8 +77,7 @@ export const routes = {
     priority: 'essential',
     params,
     response: NetworkView,
-    handle: async ({ parts, site, params }) =>
-      site.command(await getRelay(parts, site, params.hostId), 'host', 'networkStatus', params),
+    handle: ({ parts, site, params }) => readNetwork(parts, site, params.hostId),
   }),
   'PUT /api/network/:hostId': route({
     summary: "Change a machine's network, with the approval `changeNetwork`. Unless confirmed, it is undone",
@@ -80,6 +85,7 @@ export const routes = {
     params,
     body: NetworkSchema,
     response: Type.Object({ changeId: Type.String() }),
+    revision: async ({ parts, site, params }) => (await readNetwork(parts, site, params.hostId)).revision,
     async handle({ parts, site, identity, account, params: { hostId }, body: settings, audit }) {
       const relay = await getRelay(parts, site, hostId);
       await site.command(relay, 'host', 'checkNetwork', { hostId, settings });

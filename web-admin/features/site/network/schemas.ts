@@ -4,10 +4,11 @@ import { nullable } from '#appliance/business/base/schemas.js';
 import type { NetworkStatus } from '#cluster/contracts/network.js';
 import { NetworkSchema } from '#cluster/schema/network.js';
 
-export const NetworkView = Type.Unsafe<NetworkStatus>(
+export const NetworkView = Type.Unsafe<NetworkStatus & { readonly revision: string }>(
   Type.Object({
     isAppliance: Type.Boolean({ description: 'If false, only time servers and openings can be set.' }),
     settings: NetworkSchema,
+    revision: Type.String(),
     ports: Type.Array(
       Type.Object({ name: Type.String(), macAddress: Type.String(), hasLink: Type.Boolean() }),
     ),

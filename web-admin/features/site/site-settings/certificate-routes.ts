@@ -56,6 +56,7 @@ export const certificateRoutes = {
     summary: "Test and set the panel's DNS name, with the approval `changeHostName`",
     access: OPERATOR_ROLES,
     body: Type.Object({ hostName: HostName }, strict),
+    revision: ({ commands }) => commands.ask('host', 'settingRevision', { name: 'hostName' }),
     async handle({ commands, identity, account, body, audit }) {
       const change = { name: 'hostName', value: body.hostName.trim().toLowerCase() };
       await commands.ask('host', 'checkSetting', change);
@@ -90,6 +91,7 @@ export const certificateRoutes = {
     access: OPERATOR_ROLES,
     bodyBytesMax: 2 * PEM_LENGTH_MAX,
     body: Type.Object({ use: Use, pem: text(PEM_LENGTH_MAX, certificateHints.files.en) }, strict),
+    revision: ({ commands, body }) => commands.ask('host', 'settingRevision', { name: body.use }),
     async handle({ commands, identity, account, body: { use, pem }, audit }) {
       const change = { name: use, value: pem };
       const { shown } = await commands.ask('host', 'checkSetting', change);

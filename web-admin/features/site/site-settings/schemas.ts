@@ -5,6 +5,7 @@ import type { SettingsStatus } from '#cluster/contracts/site-settings.js';
 export const RolloutView = Type.Unsafe<Omit<SettingsStatus, 'shown'>>(
   Type.Object({
     isManaged: Type.Boolean({ description: 'False on a site that was installed by hand, which uses files.' }),
+    revisions: Type.Record(Type.String(), Type.String()),
     waiting: Type.Array(Type.Object({ hostId: Type.String(), problem: Type.Optional(Type.String()) }), {
       description: 'The machines on which the settings are not in effect yet.',
     }),

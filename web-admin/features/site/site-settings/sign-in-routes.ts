@@ -86,6 +86,7 @@ export const signInRoutes = {
     access: SIGN_IN_ROLES,
     bodyBytesMax: BODY_BYTES_MAX,
     body: Type.Object({ ...EnteredLdap.properties, testUser: text(64, signInHints.testUser.en) }, strict),
+    revision: ({ commands }) => commands.ask('host', 'settingRevision', { name: 'ldap' }),
     async handle({ parts, connector, clock, log, account, body: { testUser, ...entered }, audit }) {
       const settings = await validate(parts, 'ldap', entered);
       for (const server of settings.servers)
@@ -99,6 +100,7 @@ export const signInRoutes = {
     access: SIGN_IN_ROLES,
     bodyBytesMax: BODY_BYTES_MAX,
     body: EnteredOidc,
+    revision: ({ commands }) => commands.ask('host', 'settingRevision', { name: 'oidc' }),
     async handle({ parts, connector, request, account, body, audit }) {
       const settings = await validate(parts, 'oidc', body);
       await checkDestinations(parts, account, { issuer: settings.issuer });

@@ -15,6 +15,7 @@ import {
   QualificationUpkeep,
   readNotices,
   readOverview,
+  readRegistryRevision,
   recheckLicence,
   recordCompletion,
   saveCourse,
@@ -110,6 +111,8 @@ export const routes = {
     summary: 'Set the end of the transition period and the re-verification interval',
     access: POLICY_EDITORS,
     body: PolicyInput,
+    revision: async ({ qualifications, account }) =>
+      (await readOverview(qualifications, account)).policy.revision,
     async handle({ qualifications, body, audit }) {
       const barredAgents = await savePolicy(qualifications, body);
       const detail = { qualificationSettings: settingsText(body), barredAgents };
@@ -121,6 +124,10 @@ export const routes = {
     access: POLICY_EDITORS,
     params: Type.Object({ departmentId: id }, strict),
     body: QueueRuleInput,
+    revision: async ({ qualifications, account, params }) => {
+      const { rules } = await readOverview(qualifications, account);
+      return rules.find(({ departmentId }) => departmentId === params.departmentId)?.revision ?? '';
+    },
     async handle({ qualifications, params, body, audit }) {
       const barredAgents = await saveQueueRule(qualifications, params.departmentId, body);
       const detail = { qualificationSettings: settingsText(body), barredAgents };
@@ -134,16 +141,20 @@ export const routes = {
       url: Type.String(),
       caCertificate: Type.String(),
       hasAuthorization: Type.Boolean(),
+      revision: Type.String(),
     }),
     async handle({ qualifications }) {
+      // In this order, a change between the two reads makes the save fail instead of being overwritten.
+      const revision = await readRegistryRevision(qualifications);
       const { url = '', caCertificate = '', authorization = '' } = (await findRegistry(qualifications)) ?? {};
-      return { url, caCertificate, hasAuthorization: authorization !== '' };
+      return { url, caCertificate, hasAuthorization: authorization !== '', revision };
     },
   }),
   'PUT /api/qualifications/registry': route({
     summary: 'Set the licence registry; the Authorization header is kept unless the address changes',
     access: POLICY_EDITORS,
     body: RegistryInput,
+    revision: ({ qualifications }) => readRegistryRevision(qualifications),
     async handle({ parts, qualifications, account, body, audit }) {
       const { url } = body;
       if (url !== '' && !URL.canParse(url))

@@ -132,6 +132,9 @@ export const routes = {
     access: REPORT_READERS,
     params: ofSchedule,
     body: ScheduleInput,
+    revision: async ({ schedules, account, params }) =>
+      (await schedules.list(account)).find(({ scheduleId }) => scheduleId === params.scheduleId)?.revision ??
+      '',
     async handle({ schedules, account, params, body, audit }) {
       await schedules.save(account, params.scheduleId, body);
       audit('reportScheduled', body.name, { mailTo: body.to.join(', ') });

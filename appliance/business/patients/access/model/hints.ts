@@ -15,5 +15,4 @@ export const accessHints = defineHints('access', {
     zh: '请填写不含路径的 HTTPS 地址，如 https://chat.hospital.example。',
   },
   names500: { en: 'List at most 500 names or words.', zh: '最多可列出 500 个名称或词语。' },
-  editedVersion: { en: 'Send the version that you have edited.', zh: '请提交您所编辑的版本号。' },
 });

@@ -1,50 +1,32 @@
 /** Stores which reports patients may read. The rules are read for each view, so a change applies at once on every node. */
-import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { Report } from '#cluster/contracts/patient.js';
-import { findSettings } from '#cluster/store/config/proven-settings.js';
 import { openGenuine } from '#cluster/store/data-key-port.js';
 import type { DataContext } from '../../../base/context.js';
+import { defineSettings, withOwnVersion } from '../../../base/settings.js';
 import { decryptFields } from '../../patient-index/index-rows.js';
 import { accessHints } from '../model/hints.js';
 import { decideRelease, isReady, releasesAny } from '../model/report-release.js';
 import type { ReleasePreview, ReportRelease } from '../schemas.js';
 
-const KIND = 'report-release';
 const WITHHELD = { isReleased: false, flagsAllCritical: false, examinations: [] };
-const DEFAULTS: ReportRelease = {
-  version: 0,
-  publicUrl: '',
-  kinds: { laboratory: WITHHELD, imaging: WITHHELD, functional: WITHHELD, pathology: WITHHELD },
-  sensitiveWords: [],
-};
 /** The inner limit bounds the search at a site that has few reports. */
 const RECENT_REPORTS = `SELECT json_remove(fields, '$.state') AS fields /* string */ FROM his_items
   WHERE ref IN (SELECT ref FROM his_items INDEXED BY his_items_changed ORDER BY changed_wall_ms DESC LIMIT 20000)
   AND +kind = 'report' ORDER BY +changed_wall_ms DESC LIMIT 300`;
 
-const parse = (json: string | undefined): ReportRelease =>
-  json === undefined ? DEFAULTS : (JSON.parse(json) as ReportRelease);
-
-export async function readReportRelease({ store, dataKey }: DataContext): Promise<ReportRelease> {
-  return parse(await findSettings(store, dataKey, KIND));
-}
-
-/** @throws PANEL_BAD_REQUEST, PANEL_CONFLICT */
-export async function saveReportRelease(
-  { settingsVersions }: DataContext,
-  rules: ReportRelease,
-  by: string,
-): Promise<void> {
-  if (releasesAny(rules) && !URL.canParse(rules.publicUrl))
-    throw badField('publicUrl', 'is missing or invalid', accessHints.reportUrl.en);
-  const json = JSON.stringify({ ...rules, version: rules.version + 1 });
-  const rewrite = (stored: string | undefined): string => {
-    if (stored !== json && parse(stored).version !== rules.version)
-      throw requestErrors.PANEL_CONFLICT({ what: 'the rules for reports' });
-    return json;
-  };
-  await settingsVersions.change(KIND, rewrite, by);
-}
+export const { readLatest: readReportRelease, save: saveReportRelease } = defineSettings<ReportRelease>({
+  kind: 'report-release',
+  initial: {
+    publicUrl: '',
+    kinds: { laboratory: WITHHELD, imaging: WITHHELD, functional: WITHHELD, pathology: WITHHELD },
+    sensitiveWords: [],
+  },
+  findProblems: (rules) =>
+    releasesAny(rules) && !URL.canParse(rules.publicUrl)
+      ? [{ path: 'publicUrl', problem: 'is missing or invalid', fix: accessHints.reportUrl.en }]
+      : [],
+  toStored: withOwnVersion,
+});
 
 /** Counts the latest finished reports by examination and verdict. It names no patient, date or finding. */
 export async function previewReportRelease(context: DataContext): Promise<ReleasePreview[]> {

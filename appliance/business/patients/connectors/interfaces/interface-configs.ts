@@ -1,12 +1,12 @@
-/** Keeps the interface configuration, which is versioned and encrypted in the store, and follows changes to it. */
-import { randomBytes } from 'node:crypto';
+/** Lists, validates and changes the interfaces for the panel. */
 import type { InterfaceList } from '#cluster/contracts/business.js';
 import { identityFieldsOf, isList } from '#cluster/schema/his-catalogue.js';
 import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
 import type { DataContext } from '../../../base/context.js';
 import { describeNewDestination, listChangedFields, showUrl } from '../../../base/new-destination.js';
+import { checkVersion, type CopyOf } from '../../../base/settings.js';
 import { businessErrors } from '../../../errors.js';
-import { readStored, StoredInterfaces, type Stored } from './stored-interfaces.js';
+import { storedInterfaces } from './stored-interfaces.js';
 
 /** The validator loads the schema library, which a process that only runs its interfaces never needs. */
 async function parse(
@@ -96,19 +96,20 @@ function sendersOf(config: InterfaceConfig | undefined): readonly string[] {
   return config?.kind === 'hl7' || config?.kind === 'push' ? (config.inbound?.sources ?? []) : [];
 }
 
-export class InterfaceConfigs extends StoredInterfaces {
-  readonly #dataKey: DataContext['dataKey'];
+export class InterfaceConfigs {
+  readonly #context: DataContext;
+  readonly #copy: CopyOf<typeof storedInterfaces>;
 
-  constructor(context: DataContext) {
-    super(context);
-    this.#dataKey = context.dataKey;
+  constructor(context: DataContext, copy: CopyOf<typeof storedInterfaces>) {
+    this.#context = context;
+    this.#copy = copy;
   }
 
   list(): InterfaceList {
-    const { version = 0, interfaces = [] } = this.active ?? {};
+    const { version, settings } = this.#copy.active;
     return {
       version,
-      interfaces: interfaces.map((config) => ({
+      interfaces: settings.map((config) => ({
         config: { ...config, secrets: {} },
         secretNames: Object.keys(config.secrets),
       })),
@@ -121,7 +122,7 @@ export class InterfaceConfigs extends StoredInterfaces {
    * @throws CONFIG_INVALID
    */
   async complete(input: unknown, sampled?: number): Promise<InterfaceConfig> {
-    const all = this.active?.interfaces ?? [];
+    const all = this.#copy.active.settings;
     const config = await parse(input, all, sampled);
     const saved = all.find(({ id }) => id === config.id);
     const describe = sampled === undefined ? receiverOf : approvedPartOf;
@@ -131,11 +132,11 @@ export class InterfaceConfigs extends StoredInterfaces {
     return isApproved ? config : parse(input, [], sampled);
   }
 
-  /** @throws CONFIG_INVALID, HIS_CONFIG_CHANGED */
+  /** @throws CONFIG_INVALID, PANEL_CONFLICT */
   async findNewDestination(input: unknown, editedVersion: number): Promise<string | null> {
-    await this.readAtLeader();
-    const { version = 0, interfaces = [] } = this.active ?? {};
-    if (editedVersion !== version) throw businessErrors.HIS_CONFIG_CHANGED();
+    await this.#copy.readAtLeader();
+    const { version, settings: interfaces } = this.#copy.active;
+    checkVersion('interfaces', editedVersion, version);
     const config = await parse(input, interfaces);
     const saved = interfaces.find(({ id }) => id === config.id);
     // A sender of the live feed can change a patient's number, and so receive that patient's codes.
@@ -149,39 +150,25 @@ export class InterfaceConfigs extends StoredInterfaces {
       next.senders || undefined,
       ...showChangedMappings(saved, config),
     ];
-    return describeNewDestination(this.#dataKey, shown, approvedPartOf(saved), next);
+    return describeNewDestination(this.#context.dataKey, shown, approvedPartOf(saved), next);
   }
 
-  /** @throws CONFIG_INVALID, HIS_CONFIG_CHANGED */
-  put(input: unknown, editedVersion: number | undefined, by: string): Promise<void> {
-    return this.#change(by, async (saved) => {
-      if (editedVersion !== undefined) {
-        await this.readAtLeader();
-        if (editedVersion !== (this.active?.version ?? 0)) throw businessErrors.HIS_CONFIG_CHANGED();
-      }
-      const config = await parse(input, saved);
-      const index = saved.findIndex(({ id }) => id === config.id);
-      return index < 0 ? [...saved, config] : saved.with(index, config);
+  /** @throws CONFIG_INVALID, PANEL_CONFLICT */
+  async put(input: unknown, editedVersion: number | undefined, by: string): Promise<void> {
+    await storedInterfaces.change(this.#context, by, async (saved) => {
+      const { version, settings: all } = saved;
+      checkVersion('interfaces', editedVersion ?? version, version);
+      const config = await parse(input, all);
+      const index = all.findIndex(({ id }) => id === config.id);
+      return { ...saved, settings: index < 0 ? [...all, config] : all.with(index, config) };
     });
   }
 
   /** @throws HIS_NO_SUCH_INTERFACE */
-  remove(id: string, by: string): Promise<void> {
-    return this.#change(by, (saved) => {
-      if (!saved.some((one) => one.id === id)) throw businessErrors.HIS_NO_SUCH_INTERFACE({ id });
-      return saved.filter((one) => one.id !== id);
+  async remove(id: string, by: string): Promise<void> {
+    await storedInterfaces.change(this.#context, by, (saved) => {
+      if (!saved.settings.some((one) => one.id === id)) throw businessErrors.HIS_NO_SUCH_INTERFACE({ id });
+      return { ...saved, settings: saved.settings.filter((one) => one.id !== id) };
     });
-  }
-
-  async #change(
-    by: string,
-    change: (saved: Stored['interfaces']) => Stored['interfaces'] | Promise<Stored['interfaces']>,
-  ): Promise<void> {
-    const rewrite = async (json: string | undefined): Promise<string> => {
-      const stored: Stored =
-        json === undefined ? { indexKey: randomBytes(32).toString('hex'), interfaces: [] } : readStored(json);
-      return JSON.stringify({ indexKey: stored.indexKey, interfaces: await change(stored.interfaces) });
-    };
-    await this.save(rewrite, by);
   }
 }

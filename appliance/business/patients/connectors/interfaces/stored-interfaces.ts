@@ -1,43 +1,36 @@
 /** Reads the stored interfaces. It imports no connector, so the panel's services can use it too. */
+import { randomBytes } from 'node:crypto';
 import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
-import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
-import type { DataContext } from '../../../base/context.js';
-import { StoredSettings } from '../../../base/stored-settings.js';
+import { defineSettings } from '../../../base/settings.js';
 
-const KIND = 'interfaces';
+type Interfaces = readonly InterfaceConfig[];
 
-export interface Stored {
+interface Extra {
   /**
    * The key of all refs and lookup hashes. It is kept here, encrypted, instead of being derived from the site data key, so
    * that the index stays usable when the data key changes or a backup is restored at another site.
    */
   readonly indexKey: string;
-  readonly interfaces: readonly InterfaceConfig[];
 }
 
-export interface ActiveInterfaces extends Stored {
-  readonly version: number;
-}
+/** A JSON interface that was saved by an earlier release may have only the requests of flows. */
+const withOperations = (one: InterfaceConfig): InterfaceConfig =>
+  one.kind === 'http' && !Object.hasOwn(one, 'operations') ? { ...one, operations: [] } : one;
 
-/** Release 1.3.0 stores some kinds under `added`. */
-export function readStored(json: string): Stored {
-  const {
+export const storedInterfaces = defineSettings<Interfaces, Extra>({
+  kind: 'interfaces',
+  initial: [],
+  toStored: ({ settings, indexKey = randomBytes(32).toString('hex') }) => ({
+    indexKey,
+    interfaces: settings,
+  }),
+  // Release 1.3.0 stores the kinds `sql` and `push` in `added`, and reads them from either list.
+  fromStored: ({
     indexKey,
     interfaces,
     added = [],
-  } = JSON.parse(json) as Stored & { readonly added?: Stored['interfaces'] };
-  // An older JSON interface has only the requests of flows.
-  const migrate = (one: InterfaceConfig): InterfaceConfig =>
-    one.kind === 'http' && !Object.hasOwn(one, 'operations') ? { ...one, operations: [] } : one;
-  return { indexKey, interfaces: [...interfaces.map(migrate), ...added] };
-}
-
-export class StoredInterfaces extends StoredSettings<ActiveInterfaces | undefined> {
-  constructor(context: DataContext) {
-    super(context, KIND, undefined);
-  }
-
-  protected parse({ version, json }: StoredConfig): ActiveInterfaces {
-    return { ...readStored(json), version };
-  }
-}
+  }: Extra & { interfaces: Interfaces; added?: Interfaces }) => ({
+    indexKey,
+    settings: [...interfaces.map(withOperations), ...added],
+  }),
+});

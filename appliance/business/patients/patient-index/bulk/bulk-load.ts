@@ -23,7 +23,8 @@ import { FileChangeError, HisError, IdentityError } from '../../connectors/his-a
 import { describeType, readEvents } from '../../connectors/hl7/read-events.js';
 import { messageIdOf } from '../../connectors/hl7/receiver.js';
 import { describeRefusal } from '../../connectors/hl7/refusals.js';
-import type { InterfaceConfigs } from '../../connectors/interfaces/interface-configs.js';
+import type { CopyOf } from '../../../base/settings.js';
+import type { storedInterfaces } from '../../connectors/interfaces/stored-interfaces.js';
 import type { IndexIngest } from '../index-ingest.js';
 import type { IndexKeys } from '../index-keys.js';
 import type { PatientDirectory } from '../patient-directory.js';
@@ -32,7 +33,7 @@ import type { ReviewList } from '../review/review-list.js';
 import { splitRecords, startsAs, type FileRecord } from './split-records.js';
 
 export interface BulkParts {
-  readonly configs: InterfaceConfigs;
+  readonly configs: CopyOf<typeof storedInterfaces>;
   readonly keys: IndexKeys;
   readonly ingest: IndexIngest;
   readonly reviews: ReviewList;
@@ -178,7 +179,7 @@ async function getConfig(
 ): Promise<InterfaceOfKind<'hl7' | 'fhir'>> {
   if (!isServing()) throw badFile('this node is on standby; use the panel of the active site');
   await configs.readAtLeader();
-  const config = configs.active?.interfaces.find(({ id }) => id === request.interfaceId);
+  const config = configs.active.settings.find(({ id }) => id === request.interfaceId);
   if (config === undefined) throw businessErrors.HIS_NO_SUCH_INTERFACE({ id: request.interfaceId });
   if (config.kind !== 'hl7' && config.kind !== 'fhir')
     throw badFile('interfaceId: choose an HL7 or FHIR interface');

@@ -12,7 +12,8 @@ import {
   type RefusedMessage,
 } from '../../connectors/his-adapter.js';
 import { describeRefusal } from '../../connectors/hl7/refusals.js';
-import type { InterfaceConfigs } from '../../connectors/interfaces/interface-configs.js';
+import type { CopyOf } from '../../../base/settings.js';
+import type { storedInterfaces } from '../../connectors/interfaces/stored-interfaces.js';
 import type { MessageLog } from '../../connectors/interfaces/message-log.js';
 import { decideHeldChanges, listHeldChanges } from '../../connectors/polling/held-changes.js';
 import type { IndexIngest, Submission } from '../index-ingest.js';
@@ -27,7 +28,7 @@ interface Parts {
   readonly keys: IndexKeys;
   readonly ingest: IndexIngest;
   readonly messages: MessageLog;
-  readonly configs: InterfaceConfigs;
+  readonly configs: CopyOf<typeof storedInterfaces>;
 }
 
 const FIXES = {
@@ -261,7 +262,7 @@ export class ReviewList {
         ...source,
         verdict: reason === 'fileChange' ? source.verdict : undefined,
       };
-    const config = this.#parts.configs.active?.interfaces.find(({ id }) => id === interfaceId);
+    const config = this.#parts.configs.active.settings.find(({ id }) => id === interfaceId);
     if (config?.kind !== 'hl7' && config?.kind !== 'push')
       throw stillRefused('its interface has been deleted', 'resend');
     const bytes = await this.table.findBytes(heldId, source);

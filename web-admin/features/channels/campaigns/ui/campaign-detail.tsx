@@ -27,7 +27,7 @@ import { numberText } from '#cluster/base/formats.ts';
 import { usePerson } from '#web-admin/ui/use-person.ts';
 
 interface Props {
-  readonly campaign: Detail & { readonly needsApproval: boolean };
+  readonly campaign: Detail & { readonly needsApproval: boolean; readonly revision: string };
 }
 
 const PREPARING_REFRESH_MS = 1000;
@@ -105,7 +105,7 @@ function Controls({ campaign, show }: Props & { readonly show: (id: string) => v
       {dialog && (
         <CampaignForm
           initial={settings}
-          {...(dialog === 'edit' && { id })}
+          {...(dialog === 'edit' && { id, revision: campaign.revision })}
           saved={show}
           close={() => setDialog(undefined)}
         />

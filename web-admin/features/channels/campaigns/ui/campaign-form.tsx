@@ -162,6 +162,7 @@ export function CampaignForm(props: {
   readonly initial: CampaignSettings;
   /** The campaign to change. Without it, a draft is created. */
   readonly id?: string;
+  readonly revision?: string;
   readonly saved: (id: string) => void;
   readonly close: () => void;
 }): ReactNode {
@@ -175,7 +176,7 @@ export function CampaignForm(props: {
   const isFixed = id !== undefined;
   const isBroadcast = kind === 'broadcast';
   const needsList = kind === 'list' && !isFixed;
-  const send = async (values: Partial<CampaignSettings>): Promise<void> => {
+  const send = async (values: Partial<CampaignSettings>, revision: string): Promise<void> => {
     // The form has no values for the fields that it does not show.
     const { attemptsMax, retryMinutes } = initial;
     const body = bodyOf({ attemptsMax, retryMinutes, ...values, kind });
@@ -185,7 +186,7 @@ export function CampaignForm(props: {
       setListSettings(body);
     } else if (id === undefined) saved((await callApi('POST /api/campaigns', { body })).id);
     else {
-      await callApi('POST /api/campaigns/:id', { params: { id }, body });
+      await callApi('POST /api/campaigns/:id', { params: { id }, body, revision });
       saved(id);
     }
   };
@@ -203,6 +204,7 @@ export function CampaignForm(props: {
       initial={initial}
       saveText={t(isFixed ? 'common.save' : needsList ? 'campaign.toImport' : 'campaign.saveDraft')}
       onSaved={needsList ? () => undefined : close}
+      revision={props.revision}
       send={send}
       close={close}
     >

@@ -22,7 +22,9 @@ export function ContactLimitForm(): ReactNode {
           name="contactLimit"
           initial={limit}
           mayEdit={mayEdit}
-          save={(body) => callApi('POST /api/contact-limit', { body }).then(() => query.refetch())}
+          version={limit.version}
+          save={(values, version) => callApi('POST /api/contact-limit', { body: { ...values, version } })}
+          reload={query.refetch}
           savedText={t('contactLimit.saved')}
         >
           <p className="hint">{t('contactLimit.help')}</p>

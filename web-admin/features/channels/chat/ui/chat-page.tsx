@@ -1,7 +1,7 @@
 /** Page for the web chat: its state, the snippet that embeds it, and its settings. */
 import { useQueryClient } from '@tanstack/react-query';
 import { Badge, Card, Flex, QRCode, Row, Space, Statistic, Typography } from 'antd';
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { ChatSettings } from '#cluster/schema/chat.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -130,10 +130,8 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
   const t = useTexts();
   const client = useQueryClient();
   const mayEdit = useHasRole(...OPERATOR_ROLES);
-  // A background refresh must not make this form look like an edit of another user's newer version.
-  const [version, setVersion] = useState(view.version);
   const { settings } = view;
-  const save = async ({ publicUrl = '', ...fields }: Fields): Promise<void> => {
+  const save = ({ publicUrl = '', ...fields }: Fields, version: number) => {
     const body = {
       ...fields,
       ...(publicUrl.trim() !== '' && { publicUrl: publicUrl.trim() }),
@@ -141,9 +139,7 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
       trustedProxies: listOf(fields.trustedProxies),
       version,
     };
-    await callApi('POST /api/chat/settings', { body });
-    await client.invalidateQueries({ queryKey: ['chat'] });
-    setVersion(client.getQueryData<View>(['chat', 'settings'])?.version ?? version);
+    return callApi('POST /api/chat/settings', { body });
   };
   return (
     <PageForm
@@ -154,7 +150,9 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
         allowedOrigins: settings.allowedOrigins.join('\n'),
         trustedProxies: settings.trustedProxies.join('\n'),
       }}
+      version={view.version}
       save={save}
+      reload={() => client.invalidateQueries({ queryKey: ['chat'] })}
       savedText={t('webChat.saved')}
     >
       <Row gutter={16}>

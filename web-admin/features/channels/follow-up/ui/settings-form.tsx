@@ -26,7 +26,11 @@ export function SettingsForm(): ReactNode {
           name="followUp"
           initial={settings}
           mayEdit={mayEdit}
-          save={(values) => callApi('POST /api/follow-up/settings', { body: withoutBlanks(values) })}
+          version={settings.version}
+          save={(values, version) =>
+            callApi('POST /api/follow-up/settings', { body: { ...withoutBlanks(values), version } })
+          }
+          reload={query.refetch}
           savedText={t('followUp.saved')}
         >
           <Row gutter={16}>

@@ -134,22 +134,15 @@ export function SettingsForm({ view }: { readonly view: SmsSettingsView }): Reac
   const t = useTexts();
   const client = useQueryClient();
   const [form] = Form.useForm<SmsSettings>();
-  // A background refresh must not make this form look like an edit of another user's newer version.
-  const [version, setVersion] = useState(view.version);
   const [isTesting, setTesting] = useState(false);
   const kind =
     (Form.useWatch(['gateway', 'kind'], form) as ProviderKind | undefined) ?? view.settings.gateway.kind;
-  // Counting the version on, unlike reading it, still detects another user's change.
-  const noteTokenChange = (): void => {
-    setVersion((before) => before + 1);
-    void client.invalidateQueries({ queryKey: ['sms'] });
-  };
-  const save = async (values: SmsSettings): Promise<void> => {
-    await callApi('POST /api/sms/settings', { body: { ...withoutBlanks(values), version } });
-    await client.invalidateQueries({ queryKey: ['sms'] });
-    setVersion(client.getQueryData<SmsSettingsView>(['sms', 'settings'])?.version ?? version);
+  const reload = () => client.invalidateQueries({ queryKey: ['sms'] });
+  const save = async (values: SmsSettings, version: number) => {
+    const saved = await callApi('POST /api/sms/settings', { body: { ...withoutBlanks(values), version } });
     form.setFieldValue(['gateway', 'secret'], '');
     form.setFieldValue(['reportPortal', 'key'], '');
+    return saved;
   };
   return (
     <>
@@ -157,7 +150,9 @@ export function SettingsForm({ view }: { readonly view: SmsSettingsView }): Reac
         name="sms"
         form={form}
         initial={view.settings}
+        version={view.version}
         save={save}
+        reload={reload}
         savedText={t('sms.saved')}
         extra={
           <Button disabled={!view.settings.isEnabled} onClick={() => setTesting(true)}>
@@ -181,7 +176,7 @@ export function SettingsForm({ view }: { readonly view: SmsSettingsView }): Reac
         <GatewayFields kind={kind} view={view} />
         <SwitchField name={['gateway', 'isOneWay']} label={t('smsField.isOneWay')} />
         {usesCallbacks(kind) && kind === view.settings.gateway.kind && (
-          <CallbackToken view={view} done={noteTokenChange} />
+          <CallbackToken view={view} done={() => void reload()} />
         )}
         <h2>{t('sms.reach')}</h2>
         <p className="hint">{t('sms.reachHelp')}</p>

@@ -1,7 +1,7 @@
 /** Edits the surge plan. */
 import { useQueryClient } from '@tanstack/react-query';
 import { Button, Form, Row } from 'antd';
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { SurgePlan } from '#cluster/schema/surge.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -107,15 +107,18 @@ export function PlanForm({
 }): ReactNode {
   const t = useTexts();
   const client = useQueryClient();
-  // A background refresh must not make this form look like an edit of another user's newer version.
-  const [version, setVersion] = useState(view.version);
-  const save = async (values: SurgePlan): Promise<void> => {
-    await callApi('POST /api/surge/plan', { body: { ...withoutCleared(values), version } });
-    await client.invalidateQueries({ queryKey: ['surge'] });
-    setVersion(client.getQueryData<PlanView>(['surge', 'plan'])?.version ?? version);
-  };
   return (
-    <PageForm name="surge" mayEdit={mayEdit} initial={view.plan} save={save} savedText={t('surge.saved')}>
+    <PageForm<SurgePlan>
+      name="surge"
+      mayEdit={mayEdit}
+      initial={view.plan}
+      version={view.version}
+      save={(values, version) =>
+        callApi('POST /api/surge/plan', { body: { ...withoutCleared(values), version } })
+      }
+      reload={() => client.invalidateQueries({ queryKey: ['surge'] })}
+      savedText={t('surge.saved')}
+    >
       <p className="hint">{t('surge.thresholdHelp')}</p>
       <Row gutter={16} align="bottom">
         <SwitchField span={4} name="isAutomatic" label={t('surge.isAutomatic')} />

@@ -11,8 +11,6 @@ import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { namedOptions } from '#web-admin/ui/options.ts';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 
-export const SETTINGS_KEY = ['surveys', 'settings'];
-
 export interface TabProps {
   readonly view: SurveySettingsView;
 }
@@ -35,17 +33,20 @@ export function SettingsForm(
   const t = useTexts();
   const client = useQueryClient();
   const mayChange = useHasRole(...OPERATOR_ROLES);
-  const save = async (values: Partial<SurveySettings>): Promise<void> => {
-    const body = { ...withoutBlanks({ ...view.settings, ...values }), version: view.version };
-    client.setQueryData(SETTINGS_KEY, await callApi('POST /api/surveys/settings', { body }));
+  const save = async (values: Partial<SurveySettings>, version: number) => {
+    const body = { ...withoutBlanks({ ...view.settings, ...values }), version };
+    const saved = await callApi('POST /api/surveys/settings', { body });
     frame.form.setFieldValue(['links', 'key'], undefined);
+    return saved;
   };
   return (
     <PageForm
       {...frame}
       mayEdit={mayChange}
       initial={view.settings}
+      version={view.version}
       save={save}
+      reload={() => client.invalidateQueries({ queryKey: ['surveys', 'settings'] })}
       savedText={t('surveys.saved')}
     />
   );

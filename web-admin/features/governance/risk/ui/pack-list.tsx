@@ -172,9 +172,11 @@ function Pack({ pack, active }: PackProps): ReactNode {
 
 function SourceDialog({
   source,
+  revision: loaded,
   close,
 }: {
   readonly source: PackSource;
+  readonly revision: string;
   readonly close: () => void;
 }): ReactNode {
   const t = useTexts();
@@ -183,7 +185,8 @@ function SourceDialog({
       title={t('risk.source')}
       width={760}
       initial={{ feedUrl: source.feedUrl, publishers: [...source.publishers] }}
-      send={(body) => callApi('PUT /api/risk/source', { body })}
+      revision={loaded}
+      send={(body, revision) => callApi('PUT /api/risk/source', { body, revision })}
       close={close}
     >
       <TextField name="feedUrl" label={t('risk.feedUrl')} extra={t('risk.feedUrlHelp')} />
@@ -217,9 +220,11 @@ function SourceDialog({
 
 function Sources({
   source,
+  revision,
   feedCheck,
 }: {
   readonly source: PackSource;
+  readonly revision: string;
   readonly feedCheck: FeedCheck | null;
 }): ReactNode {
   const { t, dateTime } = useTranslator();
@@ -253,7 +258,7 @@ function Sources({
         )}
         {mayTrust && (
           <DialogButton label={t('risk.source')} onClosed={reload}>
-            {(close) => <SourceDialog source={source} close={close} />}
+            {(close) => <SourceDialog source={source} revision={revision} close={close} />}
           </DialogButton>
         )}
         <span className="hint">
@@ -272,9 +277,9 @@ export function PackList(): ReactNode {
   const query = useApi('GET /api/risk/packs');
   return (
     <QueryResult query={query}>
-      {({ packs, source, feedCheck }) => (
+      {({ packs, source, revision, feedCheck }) => (
         <>
-          <Sources source={source} feedCheck={feedCheck} />
+          <Sources source={source} revision={revision} feedCheck={feedCheck} />
           <Collapse
             key={packs[0]?.packId}
             size="small"

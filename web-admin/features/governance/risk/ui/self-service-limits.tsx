@@ -36,7 +36,9 @@ export function SelfServiceLimitsForm(): ReactNode {
           name="selfServiceLimits"
           initial={limits}
           mayEdit={mayEdit}
-          save={(body) => callApi('POST /api/risk/limits', { body }).then(() => query.refetch())}
+          version={limits.version}
+          save={(values, version) => callApi('POST /api/risk/limits', { body: { ...values, version } })}
+          reload={query.refetch}
           savedText={t('riskLimits.saved')}
         >
           {GROUPS.map(([group, fields]) => (

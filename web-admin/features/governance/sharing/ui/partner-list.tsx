@@ -36,10 +36,14 @@ function PartnerForm(props: {
   const { partner, done, close } = props;
   const t = useTexts();
   const [form] = Form.useForm<PartnerInput>();
-  const send = async (body: PartnerInput): Promise<void> => {
+  const send = async (body: PartnerInput, revision: string): Promise<void> => {
     await (partner === undefined
       ? callApi('POST /api/sharing/partners', { body })
-      : callApi('PUT /api/sharing/partners/:partnerId', { params: { partnerId: partner.partnerId }, body }));
+      : callApi('PUT /api/sharing/partners/:partnerId', {
+          params: { partnerId: partner.partnerId },
+          body,
+          revision,
+        }));
     done();
   };
   return (
@@ -48,6 +52,7 @@ function PartnerForm(props: {
       width={680}
       form={form}
       initial={partner ?? NEW_PARTNER}
+      revision={partner?.revision}
       send={send}
       close={close}
     >

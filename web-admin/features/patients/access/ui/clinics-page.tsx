@@ -33,10 +33,12 @@ function DepartmentsField(props: Readonly<Record<'name' | 'label' | 'extra', str
 /** @param clinic Absent for a clinic that the HIS has not sent yet. */
 function ClinicButton({
   clinic,
+  version,
   save,
 }: {
   readonly clinic?: Row;
-  readonly save: (clinic: Clinic) => Promise<unknown>;
+  readonly version: number;
+  readonly save: (clinic: Clinic, version: string) => Promise<unknown>;
 }): ReactNode {
   const t = useTexts();
   return (
@@ -45,6 +47,7 @@ function ClinicButton({
         <FormFrame<Clinic>
           title={clinic ? clinic.name || clinic.code : t('clinicMap.add')}
           initial={{ code: '', name: '', departments: [], ...clinic }}
+          revision={String(version)}
           send={save}
           close={close}
         >
@@ -76,13 +79,16 @@ function MapEditor({
   const { t, department } = useTranslator();
   const mayEdit = useHasRole(...CLINIC_MAPPERS);
   const { unmapped, ...saved } = map;
-  const save = (change: Partial<ClinicMap>): Promise<unknown> =>
+  const save = (change: Partial<ClinicMap>, version: number) =>
     callApi('POST /api/clinic-map', {
-      body: { ...saved, ...change } as Body<'POST /api/clinic-map'>,
-    }).finally(reload);
-  const saveClinic = (clinic: Clinic): Promise<unknown> => {
+      body: { ...saved, ...change, version } as Body<'POST /api/clinic-map'>,
+    });
+  const saveClinic = (clinic: Clinic, version: string): Promise<unknown> => {
     const clinics = [...saved.clinics.filter(({ code }) => code !== clinic.code), clinic];
-    return save({ clinics: clinics.toSorted((a, b) => a.code.localeCompare(b.code)) });
+    return save(
+      { clinics: clinics.toSorted((a, b) => a.code.localeCompare(b.code)) },
+      Number(version),
+    ).finally(reload);
   };
   const departmentsOf = ({ departments }: Row): ReactNode => {
     if (departments === undefined) return <Tag color="orange">{t('clinicMap.unmapped')}</Tag>;
@@ -98,7 +104,9 @@ function MapEditor({
           name="clinicMap"
           initial={{ allClinics: map.allClinics }}
           mayEdit={mayEdit}
+          version={map.version}
           save={save}
+          reload={reload}
           savedText={t('clinicMap.saved')}
         >
           <DepartmentsField
@@ -118,12 +126,16 @@ function MapEditor({
           column(t('clinicMap.clinic'), ({ code, name }) => name || code),
           column(t('clinicMap.code'), 'code'),
           column(t('clinicMap.departments'), departmentsOf),
-          column(t('common.action'), (one) => <ClinicButton clinic={one} save={saveClinic} />, {
-            hidden: !mayEdit,
-          }),
+          column(
+            t('common.action'),
+            (one) => <ClinicButton clinic={one} version={map.version} save={saveClinic} />,
+            {
+              hidden: !mayEdit,
+            },
+          ),
         ]}
       />
-      {mayEdit && <ClinicButton save={saveClinic} />}
+      {mayEdit && <ClinicButton version={map.version} save={saveClinic} />}
     </>
   );
 }

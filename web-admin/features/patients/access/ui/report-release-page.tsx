@@ -1,6 +1,6 @@
 /** The form for which reports patients may read, and its effect on the latest ones. */
 import { Col, Row } from 'antd';
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { REPORT_KINDS, SENSITIVE_WORDS } from '#appliance/business/patients/access/model/report-release.ts';
 import { REPORT_RELEASERS } from '#appliance/business/patients/access/model/roles.ts';
 import type { ReleasePreview, ReportRelease } from '#appliance/business/patients/access/schemas.ts';
@@ -15,26 +15,21 @@ import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable } from '#web-admin/ui/table.tsx';
 
 function ReleaseForm(props: {
-  readonly rules: ReportRelease;
+  readonly rules: ReportRelease & { readonly version: number };
   readonly titles: readonly string[];
   readonly refetch: () => Promise<unknown>;
 }): ReactNode {
   const { rules, titles, refetch } = props;
   const t = useTexts();
   const mayEdit = useHasRole(...REPORT_RELEASERS);
-  // The form keeps its values when the query is refreshed, so it must also keep their version.
-  const [version, setVersion] = useState(rules.version);
-  const save = async (values: ReportRelease): Promise<void> => {
-    await callApi('POST /api/report-release', { body: { ...values, version } });
-    setVersion(version + 1);
-    await refetch();
-  };
   return (
     <PageForm<ReportRelease>
       name="reportRelease"
       initial={rules}
       mayEdit={mayEdit}
-      save={save}
+      version={rules.version}
+      save={(values, version) => callApi('POST /api/report-release', { body: { ...values, version } })}
+      reload={refetch}
       savedText={t('clinicMap.saved')}
     >
       <TextField

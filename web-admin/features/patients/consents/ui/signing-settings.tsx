@@ -20,7 +20,6 @@ type Provider = ConsentSettings['provider'];
 type FieldName = Exclude<keyof ConsentSettings, 'hospital' | 'provider'>;
 type View = ApiResponse<'GET /api/consents/settings'>;
 
-const SETTINGS_KEY = ['consents', 'settings'];
 const LINK_FIELDS: readonly FieldName[] = [
   'publicUrl',
   'validHours',
@@ -81,11 +80,12 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
         </Field>
       </Col>
     ));
-  const save = async (values: ConsentSettings): Promise<void> => {
+  const save = async (values: ConsentSettings, version: number) => {
     const filled = Object.entries(values).filter(([, value]) => value !== '');
-    const body = { ...(Object.fromEntries(filled) as ConsentSettings), version: view.version };
-    client.setQueryData(SETTINGS_KEY, await callApi('POST /api/consents/settings', { body }));
+    const body = { ...(Object.fromEntries(filled) as ConsentSettings), version };
+    const saved = await callApi('POST /api/consents/settings', { body });
     form.resetFields([...SIGNING_SECRETS]);
+    return saved;
   };
   const test = (): void =>
     send(
@@ -101,7 +101,9 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
       form={form}
       mayEdit={mayChange}
       initial={initial}
+      version={view.version}
       save={save}
+      reload={() => client.invalidateQueries({ queryKey: ['consents', 'settings'] })}
       savedText={t('signing.saved')}
       extra={
         view.settings !== null && (

@@ -1,7 +1,7 @@
 /** Page for the hospital's own language model and speech server. */
 import { useQueryClient } from '@tanstack/react-query';
 import { Col, Form, Row } from 'antd';
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { ModelSettings, ModelSettingsView } from '#appliance/business/patients/models/schemas.ts';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -53,25 +53,24 @@ function SettingsForm({ view }: { readonly view: ModelSettingsView }): ReactNode
   const t = useTexts();
   const client = useQueryClient();
   const [form] = Form.useForm<ModelSettings>();
-  // A background refresh must not make this form look like an edit of another user's newer version.
-  const [version, setVersion] = useState(view.version);
-  const save = async (values: ModelSettings): Promise<void> => {
+  const save = async (values: ModelSettings, version: number) => {
     const { language, voice, ...rest } = withoutBlanks(values);
     const servers = {
       ...(language?.url !== undefined && { language }),
       ...(voice?.url !== undefined && { voice }),
     };
-    await callApi('POST /api/models/settings', { body: { ...rest, ...servers, version } });
-    await client.invalidateQueries({ queryKey: ['models'] });
-    setVersion(client.getQueryData<ModelSettingsView>(['models', 'settings'])?.version ?? version);
+    const saved = await callApi('POST /api/models/settings', { body: { ...rest, ...servers, version } });
     for (const server of ['language', 'voice'] as const) form.setFieldValue([server, 'apiKey'], '');
+    return saved;
   };
   return (
     <PageForm
       name="models"
       form={form}
       initial={view.settings}
+      version={view.version}
       save={save}
+      reload={() => client.invalidateQueries({ queryKey: ['models'] })}
       savedText={t('models.saved')}
       mayEdit={hasRole(useSite().account, ...OPERATOR_ROLES)}
     >

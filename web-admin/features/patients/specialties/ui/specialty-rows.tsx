@@ -1,6 +1,6 @@
 /** The specialty table. It marks what the draft adds to the approved version, and what it removes. */
 import { Flex, Tag } from 'antd';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import {
   isOffered,
   listUnapproved,
@@ -40,7 +40,9 @@ function RowForm(props: {
   readonly save: (row: SpecialtyRow) => Promise<unknown>;
   readonly close: () => void;
 }): ReactNode {
-  const { specialty, row, save, close } = props;
+  const { specialty, row, close } = props;
+  // This one sends the revision from which the fields were filled, also after the table has been reloaded.
+  const [save] = useState(() => props.save);
   const { t, language } = useTranslator();
   const { departments } = useSite().directory;
   // A clinic that the HIS has not named lately stays in the list.

@@ -12,11 +12,12 @@ export function SlaDialog({ close }: { readonly close: () => void }): ReactNode 
   const t = useTexts();
   return (
     <QueryResult query={useTicketSettings()}>
-      {({ targets }) => (
+      {({ targets, revision: loaded }) => (
         <FormFrame<{ targets: SlaTarget[] }>
           title={t('tickets.sla')}
           initial={{ targets: [...targets] }}
-          send={(body) => callApi('PUT /api/ticket-settings', { body })}
+          revision={loaded}
+          send={(body, revision) => callApi('PUT /api/ticket-settings', { body, revision })}
           close={close}
         >
           <p className="hint">{t('tickets.slaHelp')}</p>

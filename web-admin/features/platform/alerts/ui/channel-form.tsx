@@ -91,12 +91,13 @@ export function ChannelForm(props: {
   const [form] = Form.useForm<ChannelInput>();
   const kind = Form.useWatch((values: Partial<ChannelInput>) => values.kind, form) ?? saved?.kind ?? 'email';
   const kept = saved === undefined ? undefined : t('channels.kept');
-  const send = (values: ChannelInput): Promise<unknown> =>
+  const send = (values: ChannelInput, revision: string): Promise<unknown> =>
     saved === undefined
       ? callApi('POST /api/alert-channels', { body: bodyOf(values) })
       : callApi('POST /api/alert-channels/:channelId', {
           params: { channelId: saved.channelId },
           body: bodyOf(values),
+          revision,
         });
   return (
     <FormFrame<ChannelInput>
@@ -113,6 +114,7 @@ export function ChannelForm(props: {
           security: 'starttls',
         }
       }
+      revision={saved?.revision}
       send={send}
       close={close}
     >

@@ -29,7 +29,12 @@ function bodyOf(values: S3Input): S3Input {
   return Object.fromEntries(trimmed.filter(([, value]) => value !== '')) as S3Input;
 }
 
-function S3Form({ saved, close }: { readonly saved: S3Input | null; readonly close: () => void }): ReactNode {
+function S3Form(props: {
+  readonly saved: S3Input | null;
+  readonly revision: string;
+  readonly close: () => void;
+}): ReactNode {
+  const { saved, close } = props;
   const t = useTexts();
   const [form] = Form.useForm<S3Input>();
   const [results, setResults] = useState<TestResults>([]);
@@ -44,7 +49,10 @@ function S3Form({ saved, close }: { readonly saved: S3Input | null; readonly clo
       title={t('storage.s3')}
       form={form}
       initial={saved ?? NEW_SETTINGS}
-      send={(values) => callApi('POST /api/recording-storage/s3', { body: bodyOf(values) })}
+      revision={props.revision}
+      send={(values, revision) =>
+        callApi('POST /api/recording-storage/s3', { body: bodyOf(values), revision })
+      }
       close={close}
       extra={
         <Button loading={testing.isBusy} onClick={test}>
@@ -101,7 +109,7 @@ export function S3Settings(): ReactNode {
   };
   return (
     <QueryResult query={query}>
-      {({ settings }) => (
+      {({ settings, revision }) => (
         <>
           {settings === null ? (
             <p>{t('storage.noS3')}</p>
@@ -133,7 +141,7 @@ export function S3Settings(): ReactNode {
             <p className="hint">{t('storage.editors')}</p>
           )}
           {removal.notice}
-          {isEditing ? <S3Form saved={settings} close={reload} /> : null}
+          {isEditing ? <S3Form saved={settings} revision={revision} close={reload} /> : null}
         </>
       )}
     </QueryResult>

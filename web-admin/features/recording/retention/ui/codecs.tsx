@@ -20,7 +20,8 @@ function CodecsForm({ view, close, done }: DialogProps & { readonly view: Codecs
     <FormFrame<CodecsView['codecs'] & { readonly reason: string }>
       title={t('codecs.change')}
       initial={view.codecs}
-      send={(body) => callApi('PUT /api/retention/codecs', { body }).then(done)}
+      revision={view.revision}
+      send={(body, revision) => callApi('PUT /api/retention/codecs', { body, revision }).then(done)}
       close={close}
     >
       <p className="hint">{t('codecs.changeHelp')}</p>

@@ -19,13 +19,17 @@ import { CLASSES } from '../../keys/model/retention-classes.ts';
 
 const POLL_INTERVAL_MS = 5000;
 
-function PeriodsForm({ years, close, done }: DialogProps & { readonly years: Years }): ReactNode {
+function PeriodsForm(
+  props: DialogProps & { readonly years: Years; readonly revision: string | undefined },
+): ReactNode {
+  const { years, close, done } = props;
   const t = useTexts();
   return (
     <FormFrame<Years & { readonly reason: string }>
       title={t('retention.change')}
       initial={years}
-      send={(body) => callApi('POST /api/retention/periods', { body }).then(done)}
+      revision={props.revision}
+      send={(body, revision) => callApi('POST /api/retention/periods', { body, revision }).then(done)}
       close={close}
     >
       <p className="hint">{t('retention.changeHelp')}</p>
@@ -131,7 +135,9 @@ export function Periods(): ReactNode {
       extra={
         years !== null && hasRole(account, 'complianceOfficer') ? (
           <DialogButton label={t('retention.change')}>
-            {(close) => <PeriodsForm years={years} close={close} done={done} />}
+            {(close) => (
+              <PeriodsForm years={years} revision={query.data?.revision} close={close} done={done} />
+            )}
           </DialogButton>
         ) : null
       }

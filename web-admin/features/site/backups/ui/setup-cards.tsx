@@ -25,6 +25,7 @@ const PERIODS = ['day', 'never'] as const;
 
 function ScheduleDialog(props: {
   readonly schedule: BackupSchedule;
+  readonly revision: string;
   readonly onClose: () => void;
 }): ReactNode {
   const t = useTexts();
@@ -33,7 +34,8 @@ function ScheduleDialog(props: {
     <FormFrame<BackupSchedule>
       title={t('backups.schedule')}
       initial={props.schedule}
-      send={(body) => callApi('PUT /api/backups/schedule', { body })}
+      revision={props.revision}
+      send={(body, revision) => callApi('PUT /api/backups/schedule', { body, revision })}
       close={props.onClose}
     >
       <Field name="every">
@@ -50,7 +52,7 @@ function ScheduleDialog(props: {
   );
 }
 
-export function ScheduleCard({ view: { schedule, nextWallMs }, onChanged }: Props): ReactNode {
+export function ScheduleCard({ view: { schedule, revision, nextWallMs }, onChanged }: Props): ReactNode {
   const { t, minute } = useTranslator();
   const { account } = useSite();
   const [isEditing, setEditing] = useState(false);
@@ -81,6 +83,7 @@ export function ScheduleCard({ view: { schedule, nextWallMs }, onChanged }: Prop
       {isEditing && schedule !== null ? (
         <ScheduleDialog
           schedule={schedule}
+          revision={revision}
           onClose={() => {
             setEditing(false);
             onChanged();

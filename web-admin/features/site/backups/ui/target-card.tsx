@@ -203,7 +203,7 @@ export function TargetCard(props: {
         label={t(location === null ? 'backupTarget.setUp' : 'backupTarget.change')}
         onClosed={refresh}
       >
-        {(close) => <TargetDialog saved={location} close={close} />}
+        {(close) => <TargetDialog saved={location} revision={query.data?.revision} close={close} />}
       </DialogButton>
     </Space>
   );

@@ -21,6 +21,7 @@ const WIDTH = 680;
 
 export function TargetDialog(props: {
   readonly saved: TargetInput | null;
+  readonly revision: string | undefined;
   readonly close: () => void;
 }): ReactNode {
   const { saved, close } = props;
@@ -33,7 +34,10 @@ export function TargetDialog(props: {
       form={form}
       draft="backupTarget"
       initial={{ ...NEW_TARGET, ...saved }}
-      send={(values) => callApi('PUT /api/backup-target', { body: withoutBlanks(values) }, SAVE_TIMEOUT_MS)}
+      revision={props.revision}
+      send={(values, revision) =>
+        callApi('PUT /api/backup-target', { body: withoutBlanks(values), revision }, SAVE_TIMEOUT_MS)
+      }
       close={close}
     >
       <p className="hint">{t('backupTarget.help')}</p>

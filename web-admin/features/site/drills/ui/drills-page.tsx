@@ -131,6 +131,7 @@ function DrillCard(props: {
         <ScheduleDialog
           kind={kind}
           schedule={schedule}
+          revision={drill.revision}
           onClose={() => {
             setEditing(false);
             onScheduled();

@@ -25,6 +25,7 @@ export function scheduleText(i18n: I18n, { every, day, time }: DrillSchedule): s
 export function ScheduleDialog(props: {
   readonly kind: string;
   readonly schedule: DrillSchedule;
+  readonly revision: string;
   readonly onClose: () => void;
 }): ReactNode {
   const { kind, onClose } = props;
@@ -32,10 +33,14 @@ export function ScheduleDialog(props: {
   const { t } = i18n;
   const { settings } = useSite();
   const [schedule, setSchedule] = useState(props.schedule);
+  const [revision] = useState(props.revision);
   const { every, day, time } = schedule;
   const { isBusy, notice, send } = useSubmission();
   const save = (): void =>
-    send(() => callApi('PUT /api/drills/:kind/schedule', { params: { kind }, body: schedule }), onClose);
+    send(
+      () => callApi('PUT /api/drills/:kind/schedule', { params: { kind }, body: schedule, revision }),
+      onClose,
+    );
   return (
     <Modal
       open

@@ -122,7 +122,7 @@ function Arrays({ arrays }: Pick<Status, 'arrays'>): ReactNode {
 }
 
 function MachineCard(props: { readonly machine: MachineHardware; readonly refresh: () => void }): ReactNode {
-  const { id, hasPartner, status } = props.machine;
+  const { id, hasPartner, status, revision } = props.machine;
   const t = useTexts();
   // The dialog keeps the settings with which it was opened, even if the machine stops responding.
   const [edited, setEdited] = useState<Status['power']['settings']>();
@@ -153,7 +153,7 @@ function MachineCard(props: { readonly machine: MachineHardware; readonly refres
         </Flex>
       )}
       {edited !== undefined && (
-        <UpsDialog node={id} hasPartner={hasPartner} settings={edited} close={close} />
+        <UpsDialog node={id} hasPartner={hasPartner} settings={edited} revision={revision} close={close} />
       )}
     </Card>
   );

@@ -13,6 +13,7 @@ export function UpsDialog(props: {
   readonly node: string;
   readonly hasPartner: boolean;
   readonly settings: UpsSettings;
+  readonly revision: string;
   readonly close: () => void;
 }): ReactNode {
   const { node, hasPartner, settings, close } = props;
@@ -21,16 +22,18 @@ export function UpsDialog(props: {
   const kind = (Form.useWatch('kind', form) as UpsSettings['kind'] | undefined) ?? settings.kind;
   const kinds = UPS_KINDS.filter((one) => hasPartner || one !== 'partner');
   // The form returns only the fields that it shows.
-  const send = (values: UpsSettings): Promise<unknown> =>
+  const send = (values: UpsSettings, revision: string): Promise<unknown> =>
     callApi('PUT /api/hardware/:node/ups', {
       params: { node },
       body: Object.assign({ delayMinutes: settings.delayMinutes }, values),
+      revision,
     });
   return (
     <FormFrame<UpsSettings>
       title={t('hardware.upsOf', { node: node.toUpperCase() })}
       form={form}
       initial={{ port: NUT_PORT, ...settings }}
+      revision={props.revision}
       send={send}
       close={close}
     >

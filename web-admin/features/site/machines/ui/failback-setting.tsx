@@ -1,5 +1,4 @@
 /** Shows and changes the time after which a healthy node takes its service address back. */
-import { useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -13,8 +12,7 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 export function FailbackSetting(): ReactNode {
   const t = useTexts();
   const { account, settings } = useSite();
-  const client = useQueryClient();
-  const { data } = useApi('GET /api/failback', {
+  const { data, refetch } = useApi('GET /api/failback', {
     enabled: settings.layout !== 'single' && hasRole(account, ...OPERATOR_ROLES),
   });
   if (data === undefined) return null;
@@ -26,9 +24,8 @@ export function FailbackSetting(): ReactNode {
           <FormFrame<{ afterMinutes: number }>
             title={t('autoFailback.edit')}
             initial={data}
-            send={(body) =>
-              callApi('PUT /api/failback', { body }).then(() => client.setQueryData(['failback'], body))
-            }
+            revision={data.revision}
+            send={(body, revision) => callApi('PUT /api/failback', { body, revision }).finally(refetch)}
             close={close}
           >
             <IntegerField

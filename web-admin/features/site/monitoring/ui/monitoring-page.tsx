@@ -18,20 +18,21 @@ import type { MonitoringView } from '../schemas.ts';
 
 type Protocol = 'syslog' | 'snmp';
 
-interface DialogProps<Name extends Protocol> {
-  readonly saved: MonitoringView[Name] | undefined;
+interface DialogProps {
+  readonly view: MonitoringView | undefined;
   readonly close: () => void;
 }
 
-function SyslogDialog({ saved, close }: DialogProps<'syslog'>): ReactNode {
+function SyslogDialog({ view, close }: DialogProps): ReactNode {
   const t = useTexts();
   return (
     <FormFrame<SyslogServer>
       title={t('syslogSnmp.syslog.edit')}
       draft="syslog"
-      initial={saved ?? { host: '', port: 6514, caCertificate: '' }}
+      initial={view?.syslog ?? { host: '', port: 6514, caCertificate: '' }}
       saveText={t('syslogSnmp.testAndSave')}
-      send={(body) => callApi('PUT /api/monitoring/syslog', { body })}
+      revision={view?.rollout.revisions['syslog']}
+      send={(body, revision) => callApi('PUT /api/monitoring/syslog', { body, revision })}
       close={close}
     >
       <TextField name="host" label={t('syslogSnmp.host')} required />
@@ -43,14 +44,15 @@ function SyslogDialog({ saved, close }: DialogProps<'syslog'>): ReactNode {
 }
 
 /** The passwords are never sent to the browser, so every change asks for them again. */
-function SnmpDialog({ saved, close }: DialogProps<'snmp'>): ReactNode {
+function SnmpDialog({ view, close }: DialogProps): ReactNode {
   const t = useTexts();
   return (
     <FormFrame<SnmpUser>
       title={t('syslogSnmp.snmp.edit')}
       draft="snmp"
-      initial={{ user: '', authProtocol: 'SHA-256', authPassword: '', privacyPassword: '', ...saved }}
-      send={(body) => callApi('PUT /api/monitoring/snmp', { body })}
+      initial={{ user: '', authProtocol: 'SHA-256', authPassword: '', privacyPassword: '', ...view?.snmp }}
+      revision={view?.rollout.revisions['snmp']}
+      send={(body, revision) => callApi('PUT /api/monitoring/snmp', { body, revision })}
       close={close}
     >
       <TextField name="user" label={t('syslogSnmp.user')} autoComplete="off" required />
@@ -132,8 +134,8 @@ export default function MonitoringPage(): ReactNode {
           )
         }
       </QueryResult>
-      {edited === 'syslog' && <SyslogDialog saved={query.data?.syslog} close={close} />}
-      {edited === 'snmp' && <SnmpDialog saved={query.data?.snmp} close={close} />}
+      {edited === 'syslog' && <SyslogDialog view={query.data} close={close} />}
+      {edited === 'snmp' && <SnmpDialog view={query.data} close={close} />}
     </Page>
   );
 }

@@ -162,17 +162,20 @@ function toSettings(values: Values): NetworkSettings {
 
 export function NetworkForm(props: {
   readonly hostId: string;
-  readonly status: NetworkStatus;
+  readonly status: NetworkStatus & { readonly revision: string };
   readonly close: () => void;
 }): ReactNode {
   const { hostId, status, close } = props;
   const t = useTexts();
   const send = async (values: Values): Promise<void> => {
     const body = toSettings(values);
-    await callApi('PUT /api/network/:hostId', { params: { hostId }, body }).catch((error: unknown) => {
-      if (toApiError(error).body.code === 'PANEL_APPROVAL_REQUIRED') saveDraft(hostId, status.settings, body);
-      throw error;
-    });
+    await callApi('PUT /api/network/:hostId', { params: { hostId }, body, revision: status.revision }).catch(
+      (error: unknown) => {
+        if (toApiError(error).body.code === 'PANEL_APPROVAL_REQUIRED')
+          saveDraft(hostId, status.settings, body);
+        throw error;
+      },
+    );
     removeDraft(hostId);
   };
   return (

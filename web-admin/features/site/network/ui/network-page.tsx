@@ -159,7 +159,7 @@ function Machine({ hostId }: { readonly hostId: string }): ReactNode {
   const t = useTexts();
   const query = useApi('GET /api/network/:hostId', { params: { hostId }, refetchInterval: REFRESH_MS });
   // The form keeps the status with which it was opened, so that a failed refresh does not discard the input.
-  const [edited, setEdited] = useState<NetworkStatus>();
+  const [edited, setEdited] = useState<typeof query.data>();
   const reload = (): void => void query.refetch();
   const discard = (): void => {
     removeDraft(hostId);

@@ -26,13 +26,16 @@ async function downloadRequest(body: RequestBody): Promise<void> {
   saveFile(new Blob([request]), `${body.names[0] ?? 'wardline'}.csr`);
 }
 
+interface ActionProps {
+  readonly revisions: Readonly<Record<string, string>>;
+  readonly reload: () => void;
+}
+
 function NameActions({
   hostName,
+  revisions,
   reload,
-}: {
-  readonly hostName: string | null;
-  readonly reload: () => void;
-}): ReactNode {
+}: ActionProps & { readonly hostName: string | null }): ReactNode {
   const t = useTexts();
   return (
     <Flex gap={8} wrap className="gap-below">
@@ -43,7 +46,8 @@ function NameActions({
             draft="hostName"
             initial={{ hostName: hostName ?? '' }}
             saveText={t('siteSettings.save')}
-            send={(body) => callApi('PUT /api/host-name', { body })}
+            revision={revisions['hostName']}
+            send={(body, revision) => callApi('PUT /api/host-name', { body, revision })}
             close={close}
           >
             <TextField
@@ -74,7 +78,7 @@ function NameActions({
   );
 }
 
-function RowActions({ use, certificates, reload }: Row & { readonly reload: () => void }): ReactNode {
+function RowActions({ use, certificates, revisions, reload }: Row & ActionProps): ReactNode {
   const t = useTexts();
   const title = t(`siteSetting.${use}`);
   return (
@@ -85,7 +89,8 @@ function RowActions({ use, certificates, reload }: Row & { readonly reload: () =
             title={title}
             width={680}
             saveText={t('siteSettings.save')}
-            send={({ pem }) => callApi('PUT /api/certificates', { body: { use, pem } })}
+            revision={revisions[use]}
+            send={({ pem }, revision) => callApi('PUT /api/certificates', { body: { use, pem }, revision })}
             close={close}
           >
             <p className="hint">
@@ -138,14 +143,16 @@ export default function CertificatesPage(): ReactNode {
                   { label: t('certificates.hostName'), children: hostName ?? t('siteSettings.notSet') },
                 ]}
               />
-              <NameActions hostName={hostName} reload={reload} />
+              <NameActions hostName={hostName} revisions={rollout.revisions} reload={reload} />
               <DataTable<Row>
                 rowKey="use"
                 rows={uses}
                 columns={[
                   column(t('certificates.use'), ({ use }) => t(`certificates.use.${use}`)),
                   column(t('certificates.certificate'), describe),
-                  column(t('common.actions'), (row) => <RowActions {...row} reload={reload} />),
+                  column(t('common.actions'), (row) => (
+                    <RowActions {...row} revisions={rollout.revisions} reload={reload} />
+                  )),
                 ]}
               />
             </Card>

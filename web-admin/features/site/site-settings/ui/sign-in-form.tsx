@@ -74,16 +74,17 @@ function OidcFields(): ReactNode {
   );
 }
 
-function send(values: object): Promise<unknown> {
+function send(values: object, revision: string): Promise<unknown> {
   const body = withoutBlanks(values) as Values;
   return 'servers' in body
-    ? callApi('PUT /api/sign-in/ldap', { body }, TEST_TIMEOUT_MS)
-    : callApi('PUT /api/sign-in/oidc', { body }, TEST_TIMEOUT_MS);
+    ? callApi('PUT /api/sign-in/ldap', { body, revision }, TEST_TIMEOUT_MS)
+    : callApi('PUT /api/sign-in/oidc', { body, revision }, TEST_TIMEOUT_MS);
 }
 
 export function SignInForm(props: {
   readonly provider: Provider;
   readonly present: object | undefined;
+  readonly revision: string | undefined;
   readonly close: () => void;
 }): ReactNode {
   const { provider, present = { ...DEFAULTS[provider], groups: [NEW_GROUP] }, close } = props;
@@ -97,6 +98,7 @@ export function SignInForm(props: {
       initial={present}
       draft={`signIn.${provider}`}
       saveText={t('siteSettings.save')}
+      revision={props.revision}
       send={send}
       close={close}
     >

@@ -18,6 +18,7 @@ import { SignInForm } from './sign-in-form.tsx';
 function ProviderCard(props: {
   readonly provider: Provider;
   readonly present: ApiResponse<'GET /api/sign-in'>[Provider];
+  readonly revision: string | undefined;
   readonly reload: () => void;
 }): ReactNode {
   const { provider, present, reload } = props;
@@ -27,7 +28,9 @@ function ProviderCard(props: {
   const actions = (
     <Flex gap={8}>
       <DialogButton size="small" label={t('signIn.configure')} onClosed={reload}>
-        {(close) => <SignInForm provider={provider} present={initial} close={close} />}
+        {(close) => (
+          <SignInForm provider={provider} present={initial} revision={props.revision} close={close} />
+        )}
       </DialogButton>
       {present !== undefined && (
         <DialogButton size="small" danger label={t('signIn.turnOff')} onClosed={reload}>
@@ -78,6 +81,7 @@ export default function SignInPage(): ReactNode {
                 key={provider}
                 provider={provider}
                 present={view[provider]}
+                revision={view.rollout.revisions[provider]}
                 reload={() => void query.refetch()}
               />
             ))}

@@ -119,6 +119,7 @@ export function PhoneForm({ phone, mac, onClose }: PhoneFormProps): ReactNode {
   );
   const saving = useSaving();
   const [added, setAdded] = useState<Credentials>();
+  const [revision = ''] = useState(phone?.revision);
   if (added !== undefined) return <CredentialsDialog credentials={added} onClose={onClose} />;
   const isNew = phone === undefined;
   // Every emergency department needs a phone on each node, so a site's first phones must serve them all.
@@ -136,7 +137,7 @@ export function PhoneForm({ phone, mac, onClose }: PhoneFormProps): ReactNode {
     const body = withoutEmpty(values);
     if (isNew) setAdded(await saving(callApi('POST /api/phones', { body })));
     else {
-      const { id, revision } = phone;
+      const { id } = phone;
       await saving(callApi('POST /api/phones/:id', { params: { id }, body: { ...body, revision } }));
       onClose();
     }

@@ -41,8 +41,15 @@ export function RuleDialog({
     <FormFrame<Body<'PUT /api/qualifications/queues/:departmentId'>>
       title={department(departmentId)}
       initial={{ isClinical, scopes: [...scopes], courseIds: [...courseIds], isConfirmed: false }}
-      send={(body) =>
-        change(callApi('PUT /api/qualifications/queues/:departmentId', { params: { departmentId }, body }))
+      revision={rule.revision}
+      send={(body, revision) =>
+        change(
+          callApi('PUT /api/qualifications/queues/:departmentId', {
+            params: { departmentId },
+            body,
+            revision,
+          }),
+        )
       }
       close={close}
     >
@@ -74,7 +81,8 @@ export function PolicyDialog({ overview, close }: DialogProps): ReactNode {
         isRecheckEnforced,
         isConfirmed: false,
       }}
-      send={(body) => change(callApi('PUT /api/qualifications/policy', { body }))}
+      revision={overview.policy.revision}
+      send={(body, revision) => change(callApi('PUT /api/qualifications/policy', { body, revision }))}
       close={close}
     >
       <DateField
@@ -93,18 +101,23 @@ export function RegistryDialog({ close }: Pick<DialogProps, 'close'>): ReactNode
   const t = useTexts();
   const change = useChange();
   const query = useApi('GET /api/qualifications/registry', { queryKey: ['licence-registry'] });
-  const send = ({ authorization, ...fields }: Required<Body<'PUT /api/qualifications/registry'>>) =>
+  const send = (
+    { authorization, ...fields }: Required<Body<'PUT /api/qualifications/registry'>>,
+    revision: string,
+  ) =>
     change(
       callApi('PUT /api/qualifications/registry', {
         body: { ...fields, ...(authorization !== '' && { authorization }) },
+        revision,
       }),
     );
   return (
     <QueryResult query={query}>
-      {({ url, caCertificate, hasAuthorization }) => (
+      {({ url, caCertificate, hasAuthorization, revision }) => (
         <FormFrame
           title={t('licence.registry')}
           initial={{ url, caCertificate, authorization: '' }}
+          revision={revision}
           send={send}
           close={close}
         >

@@ -17,9 +17,9 @@ type Values = Omit<Body<'POST /api/quality/forms/:department'>, 'revision'>;
 function Editor(props: {
   readonly department: string;
   readonly stored: ApiResponse<'GET /api/quality/forms/:department'>;
-  readonly reload: () => Promise<unknown>;
 }): ReactNode {
-  const { department, stored, reload } = props;
+  const { department, stored } = props;
+  const [revision, setRevision] = useState(stored.revision);
   const t = useTexts();
   const [form] = Form.useForm<Values>();
   const { isBusy, notice, send, onValuesChange } = useGuardedSubmission(form);
@@ -28,8 +28,8 @@ function Editor(props: {
       () =>
         callApi('POST /api/quality/forms/:department', {
           params: { department },
-          body: { ...values, revision: stored.revision },
-        }).then(reload),
+          body: { ...values, revision },
+        }).then(() => setRevision(revision + 1)),
       t('quality.formSaved'),
     );
   return (
@@ -101,9 +101,7 @@ export function FormEditor(): ReactNode {
         <span className="hint">{t('quality.formHelp')}</span>
       </div>
       <QueryResult query={query}>
-        {(stored) => (
-          <Editor key={department} department={department} stored={stored} reload={() => query.refetch()} />
-        )}
+        {(stored) => <Editor key={department} department={department} stored={stored} />}
       </QueryResult>
     </>
   );

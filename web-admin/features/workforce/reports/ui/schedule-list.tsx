@@ -17,7 +17,7 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { FREQUENCIES } from '#appliance/business/workforce/reports/model/schedule-times.ts';
 import { SELECTIONS, SelectionInput, useWords } from './selection.tsx';
 
-type Editing = Pick<Schedule, 'scheduleId'> & Partial<Pick<Schedule, 'settings'>>;
+type Editing = Pick<Schedule, 'scheduleId'> & Partial<Pick<Schedule, 'settings' | 'revision'>>;
 
 interface FormProps {
   readonly editing: Editing;
@@ -27,7 +27,8 @@ interface FormProps {
 
 const REFRESH_MS = 30_000;
 
-function ScheduleForm({ editing: { scheduleId, settings }, mailServers, close }: FormProps): ReactNode {
+function ScheduleForm({ editing, mailServers, close }: FormProps): ReactNode {
+  const { scheduleId, settings, revision = '' } = editing;
   const { t, language } = useI18n();
   const defaults = {
     name: '',
@@ -62,6 +63,7 @@ function ScheduleForm({ editing: { scheduleId, settings }, mailServers, close }:
         callApi('POST /api/report-schedules/:scheduleId', {
           params: { scheduleId },
           body: { ...body, to: [...body.to] },
+          revision,
         })
       }
       close={close}

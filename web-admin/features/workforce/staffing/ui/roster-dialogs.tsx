@@ -1,6 +1,6 @@
 /** The dialogs of the roster page: an agent's shifts on one day, an agent's availability, and the rules. */
 import { Form, Select, Space } from 'antd';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { RosterAgent, RosterView } from '#appliance/business/workforce/staffing/schemas.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -170,11 +170,12 @@ export function RulesDialog({
   readonly close: () => void;
 }): ReactNode {
   const t = useTexts();
+  const [revision] = useState(rules.revision);
   return (
     <FormFrame<RulesValues>
       title={t('roster.rules')}
       initial={{ ...rules, patterns: [...rules.patterns] }}
-      send={(values) => callApi('PUT /api/roster-rules', { body: { ...values, revision: rules.revision } })}
+      send={(values) => callApi('PUT /api/roster-rules', { body: { ...values, revision } })}
       close={close}
     >
       <div className="roster-limits">

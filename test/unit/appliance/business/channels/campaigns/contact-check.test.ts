@@ -151,7 +151,7 @@ spec('the check before sending', (it) => {
 
   it('applies the contact limit, to which stopped and uncounted messages add nothing', async (t) => {
     const { parts, check, optedOut } = await open(t);
-    await saveContactLimit(parts, { perDay: 1, perWeek: 9 }, 'li');
+    await saveContactLimit(parts, { settings: { perDay: 1, perWeek: 9 }, version: 0, by: 'li' });
     optedOut.add(NEW_NUMBER);
     const counted = (id: string, number: string) => ({
       id,

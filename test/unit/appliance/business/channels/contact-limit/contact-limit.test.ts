@@ -12,7 +12,7 @@ async function open(t: TestContext, perDay: number, perWeek: number) {
   const context = await openDataContext(t, 'counted_contacts');
   const { clock } = context;
   const startWallMs = clock.wallMs();
-  await saveContactLimit(context, { perDay, perWeek }, 'li');
+  await saveContactLimit(context, { settings: { perDay, perWeek }, version: 0, by: 'li' });
   /** Returns when each contact that is held back has room. All times count from the start of the test. */
   const admitAt = async (atMs: number, ...keys: string[]) => {
     clock.jumpWall(startWallMs + atMs - clock.wallMs());
@@ -58,7 +58,7 @@ spec('the contact limit', (it) => {
 
   it('is 5 a day and 20 a week until it is saved, or a lower SMS limit', async (t) => {
     const context = await openDataContext(t);
-    assert.equal(await readContactLimit(context), { perDay: 5, perWeek: 20 });
+    assert.equal(await readContactLimit(context), { perDay: 5, perWeek: 20, version: 0 });
     for (const [perNumberPerDay, perDay] of [
       [2, 2],
       [9, 5],
@@ -68,8 +68,11 @@ spec('the contact limit', (it) => {
         () => JSON.stringify({ settings: { perNumberPerDay } }),
         'li',
       );
-      assert.equal(await readContactLimit(context), { perDay, perWeek: 20 });
+      assert.equal(await readContactLimit(context), { perDay, perWeek: 20, version: 0 });
     }
-    await assertRejects(saveContactLimit(context, { perDay: 3, perWeek: 2 }, 'li'), /below the daily limit/);
+    await assertRejects(
+      saveContactLimit(context, { settings: { perDay: 3, perWeek: 2 }, version: 0, by: 'li' }),
+      /below the daily limit/,
+    );
   });
 });
