@@ -1,57 +1,15 @@
 /** The repairs of a store that does not start, for which the panel cannot be used. */
-import { readdir, rename, rm } from 'node:fs/promises';
+import { readdir, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { ifMissing, syncPath } from '#cluster/base/durable-file.js';
-import { runAsOwner } from '#cluster/base/run-as-owner.js';
-import { openStoreNode } from '#cluster/store/open-store.js';
-import { getNode } from '#firmware-config/derive/site-nodes.js';
-import { dataPath } from '#firmware-config/paths/data-folders.js';
-import { epochFiles } from '#firmware-config/paths/epoch-files.js';
-import { storeLogin } from '#firmware-config/paths/store-files.js';
 import { unitName } from '#firmware-config/render/systemd-unit.js';
-import { printable, readMember, refusal, type Dialog } from './dialog.js';
+import { printable, refusal, type Dialog } from './dialog.js';
+import { openStore, QUERY_DEADLINE_MS, type LocalStore } from './local-store.js';
 import type { MenuEntry } from './session.js';
 import { planSnapshotRepair } from './snapshot-metadata.js';
 
 const RQLITED = unitName('rqlited');
-const QUERY_DEADLINE_MS = 5000;
 const START_DEADLINE_MS = 120_000;
 const RETRY_MS = 1000;
-
-async function openStore(dialog: Dialog) {
-  const { clock } = dialog;
-  const { site, node } = await readMember();
-  if (!site.nodes.some(({ id }) => id === node.nodeId)) throw refusal('A vault host has no store.');
-  const own = getNode(site, node.nodeId);
-  const [folder, epochs] = [dataPath(node.paths, 'rqlite'), epochFiles(node)];
-  const hasLeader = async (host = own): Promise<boolean> => {
-    try {
-      const store = openStoreNode(host, { site, login: storeLogin(node, 'operator'), clock });
-      await store.query(['SELECT 1'], 'weak', QUERY_DEADLINE_MS);
-      return true;
-    } catch {
-      return false;
-    }
-  };
-  return {
-    site,
-    own,
-    folder,
-    hasLeader,
-    hasLeaderElsewhere: async () =>
-      (
-        await Promise.all(site.nodes.filter(({ id }) => id !== own.id).map((host) => hasLeader(host)))
-      ).includes(true),
-    /** rqlited, and the services that would write to it or to the epoch file. */
-    units: ['rqlited', 'raft-guard', ...(own.role === 'full' ? ['node', 'admin'] : ['host'])].map(unitName),
-    inEpochFolder: (script: string) =>
-      runAsOwner(epochs.folder, ['sh', '-ec', `cd "$0"; ${script}`, epochs.folder], { clock }),
-    setAside: async (): Promise<void> => {
-      await rename(folder, `${folder}-before-${dialog.timestamp}`).catch(ifMissing);
-      await syncPath(dirname(folder));
-    },
-  };
-}
 
 async function awaitLeader({ terminal, clock }: Dialog, hasLeader: () => Promise<boolean>): Promise<void> {
   terminal.print('Waiting for the store...');
@@ -64,8 +22,8 @@ async function awaitLeader({ terminal, clock }: Dialog, hasLeader: () => Promise
   terminal.print('The store works.');
 }
 
-async function repairSnapshot(dialog: Dialog): Promise<void> {
-  const { site, own, folder, hasLeader, hasLeaderElsewhere, inEpochFolder } = await openStore(dialog);
+async function repairSnapshot(dialog: Dialog, store: LocalStore): Promise<void> {
+  const { site, own, folder, hasLeader, hasLeaderElsewhere, inEpochFolder } = store;
   if (await hasLeader()) throw refusal('The store needs no repair.');
   // The Raft directory, and the peers of a node that has made itself the sole voter (cluster/dr/epoch-state.ts).
   const [epochFolder = '', peers = '-'] = (await inEpochFolder('[ ! -e epoch ] || head -n 1 epoch'))
@@ -86,8 +44,8 @@ async function repairSnapshot(dialog: Dialog): Promise<void> {
   await awaitLeader(dialog, hasLeader);
 }
 
-async function copyAgain(dialog: Dialog): Promise<void> {
-  const { hasLeaderElsewhere, setAside } = await openStore(dialog);
+async function copyAgain(dialog: Dialog, store: LocalStore): Promise<void> {
+  const { hasLeaderElsewhere, setAside } = store;
   await dialog.confirmByName(
     "This sets this node's store aside, and copies that of the other nodes.",
     'Records that only this node has are not merged.',
@@ -105,8 +63,8 @@ async function copyAgain(dialog: Dialog): Promise<void> {
   dialog.terminal.print('The node is copying the store. Follow it on the Nodes page.');
 }
 
-async function empty(dialog: Dialog): Promise<void> {
-  const { site, units, hasLeader, setAside, inEpochFolder } = await openStore(dialog);
+async function empty(dialog: Dialog, store: LocalStore): Promise<void> {
+  const { site, units, hasLeader, setAside, inEpochFolder } = store;
   await dialog.confirmByName(
     ...((await hasLeader()) ? ['THE STORE IS WORKING.'] : []),
     'This sets aside all accounts, settings and records, so that a backup can be restored.',
@@ -117,21 +75,21 @@ async function empty(dialog: Dialog): Promise<void> {
   await setAside();
   // With either file, an empty node waits to join the old store.
   await inEpochFolder('rm -f epoch founded; sync .');
-  if (site.nodes.length === 1) return start(dialog);
+  if (site.nodes.length === 1) return start(dialog, store);
   const nodeIds = site.nodes.map(({ id }) => id).join(', ');
   dialog.terminal.print(`Once the store is empty on all of ${nodeIds}, choose "Start the store" on each.`);
 }
 
-async function start(dialog: Dialog): Promise<void> {
-  const { site, units, hasLeader } = await openStore(dialog);
+async function start(dialog: Dialog, store: LocalStore): Promise<void> {
+  const { site, units, hasLeader } = store;
   await dialog.run('systemctl', 'reset-failed', ...units);
   await dialog.run('systemctl', 'start', ...units);
   if (site.nodes.length === 1) await awaitLeader(dialog, hasLeader);
   dialog.terminal.print('Started. If the store is empty, choose "Restore a backup" on one node.');
 }
 
-async function deleteOld(dialog: Dialog): Promise<void> {
-  const parent = dirname((await openStore(dialog)).folder);
+async function deleteOld(dialog: Dialog, { folder }: LocalStore): Promise<void> {
+  const parent = dirname(folder);
   const names = (await readdir(parent)).filter((name) => /^rqlite-before(?:-\d+)?$/.test(name));
   if (names.length === 0) throw refusal('No store was set aside on this machine.');
   await dialog.confirmByName(
@@ -142,12 +100,13 @@ async function deleteOld(dialog: Dialog): Promise<void> {
   dialog.terminal.print('Deleted.');
 }
 
-export function listStoreMenu(dialog: Dialog): readonly MenuEntry[] {
+export function listStoreMenu(dialog: Dialog, open = openStore): readonly MenuEntry[] {
+  const withStore = (run: typeof start) => async () => run(dialog, await open(dialog));
   return [
-    { title: "Repair a sole voter's snapshot", run: () => repairSnapshot(dialog) },
-    { title: 'Copy it from the other nodes', run: () => copyAgain(dialog) },
-    { title: 'Empty the store', run: () => empty(dialog) },
-    { title: 'Start the store', run: () => start(dialog) },
-    { title: 'Delete old stores', run: () => deleteOld(dialog) },
+    { title: "Repair a sole voter's snapshot", run: withStore(repairSnapshot) },
+    { title: 'Copy it from the other nodes', run: withStore(copyAgain) },
+    { title: 'Empty the store', run: withStore(empty) },
+    { title: 'Start the store', run: withStore(start) },
+    { title: 'Delete old stores', run: withStore(deleteOld) },
   ];
 }

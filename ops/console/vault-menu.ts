@@ -2,28 +2,8 @@
 import type { Dialog } from './dialog.js';
 import { saveFile, saveKit } from './files.js';
 import type { MenuEntry } from './session.js';
-import {
-  connectToken,
-  createSoftwareToken,
-  deleteReplacedTokens,
-  installDriver,
-  openVault,
-} from './vault-token.js';
-
-async function restoreKeys(dialog: Dialog): Promise<boolean> {
-  const { state } = await (await openVault(dialog)).vault('status');
-  // As after a key ceremony that was held by mistake on a new machine.
-  const givesUp =
-    state !== 'uninitialised' &&
-    (await dialog.askYes('This vault has keys. Give up any that the backup lacks?'));
-  if (givesUp) await dialog.confirmByName('Recordings that only those keys can decrypt are lost.');
-  const options = [...(await dialog.askCustodianOptions()), ...(givesUp ? ['--give-up-keys'] : [])];
-  return (
-    dialog.wardline('vault', 'restore', ...options) &&
-    dialog.wardline('vault', 'approvers', 'list') &&
-    dialog.wardline('vault', 'unlock')
-  );
-}
+import { deleteReplacedTokens, restoreKeys } from './vault-keys.js';
+import { connectToken, createSoftwareToken, installDriver, openVault } from './vault-token.js';
 
 function saveCertificates(dialog: Dialog): Promise<void> {
   return saveFile(dialog, 'vault-certificates', 'txt', async () => {
@@ -44,7 +24,10 @@ export function listVaultMenu(dialog: Dialog): readonly MenuEntry[] {
     { title: 'Install a driver', run: () => installDriver(dialog) },
     { title: 'Connect a hardware token', run: () => connectToken(dialog) },
     { title: 'New software token', run: () => createSoftwareToken(dialog) },
-    { title: 'Delete replaced tokens', run: () => deleteReplacedTokens(dialog) },
+    {
+      title: 'Delete replaced tokens',
+      run: async () => deleteReplacedTokens(dialog, await openVault(dialog)),
+    },
   ];
   const more: readonly MenuEntry[] = [
     { title: 'Lock', run: ifConfirmed('Nothing plays through this vault until the PIN is entered.', 'lock') },
@@ -77,7 +60,7 @@ export function listVaultMenu(dialog: Dialog): readonly MenuEntry[] {
       run: () => withAnswer(['pin-peer'], 'Fingerprint in its ceremony record'),
     },
     { title: 'Show the recovery code', run: withCustodians('recovery-code') },
-    { title: 'Restore the keys', run: () => restoreKeys(dialog) },
+    { title: 'Restore the keys', run: async () => restoreKeys(dialog, await openVault(dialog)) },
     { title: 'Save the recovery kit', run: () => saveKit(dialog) },
     {
       title: 'Store the PIN',

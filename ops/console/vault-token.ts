@@ -1,11 +1,11 @@
 /** Chooses the token of this machine's vault. A driver is code that sees the PIN, so only the console offers this. */
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
-import { socketClient, type Client } from '#cluster/base/contract.js';
+import { socketClient } from '#cluster/base/contract.js';
 import { findFileText } from '#cluster/base/durable-file.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { runAsOwner } from '#cluster/base/run-as-owner.js';
-import type { ConsoleStatus, VaultConsoleContract } from '#cluster/contracts/vault-console.js';
+import type { VaultConsoleContract } from '#cluster/contracts/vault-console.js';
 import { findVault } from '#firmware-config/derive/vaults.js';
 import { vaultFiles } from '#firmware-config/paths/recording-files.js';
 import { unitName } from '#firmware-config/render/systemd-unit.js';
@@ -22,6 +22,7 @@ import { formatCeremony } from '../init/vault-text.js';
 import { replaceRendered } from '../membership/apply.js';
 import { printable, readMember, refusal, type Dialog } from './dialog.js';
 import { withChosenFile, withCopy, withPrivateFolder } from './files.js';
+import { confirmNewKeys, holdsKeys, type LocalVault } from './vault-keys.js';
 
 /** A hardware token may take minutes for the keys of a ceremony. */
 const DEADLINE_MS = 300_000;
@@ -31,13 +32,6 @@ const SET_TOKEN_ASIDE = '[ ! -e tokens ] || { mkdir -m 700 "$1" && mv tokens "$1
 const AFTER_NEW_KEYS =
   'If the site has another vault, choose "Pin the other vault" there with the new fingerprint.';
 const PIN_NOT_STORED = 'The PIN is not stored. Choose "Store the PIN" if the vault is to unlock itself.';
-
-interface LocalVault {
-  readonly node: NodeConfig;
-  readonly vault: Client<VaultConsoleContract>;
-  /** Runs a shell script in the vault's folder, as the vault's user. */
-  readonly inFolder: (script: string, ...args: readonly string[]) => Promise<string>;
-}
 
 export async function openVault({ clock }: Dialog): Promise<LocalVault> {
   const { site, node } = await readMember();
@@ -152,15 +146,6 @@ async function switchToken(
   await inFolder('rm -f pin');
 }
 
-function confirmNewKeys(dialog: Dialog, { peerFingerprint }: ConsoleStatus): Promise<void> {
-  return dialog.confirmByName(
-    'The vault will give up its present keys, and generate new ones.',
-    peerFingerprint === null
-      ? 'It has pinned no other vault. Without one, NO EARLIER RECORDING CAN BE PLAYED AGAIN.'
-      : 'First check on the Keys page that the other vault can decrypt ALL recordings.',
-  );
-}
-
 export async function connectToken(dialog: Dialog): Promise<void> {
   const { terminal } = dialog;
   const local = await openVault(dialog);
@@ -180,7 +165,7 @@ export async function connectToken(dialog: Dialog): Promise<void> {
   const dropIn = renderTokenDropIn(settings);
   // A faulty driver may keep the vault from starting, and must still be replaceable.
   const status = await vault('status').catch(() => undefined);
-  if (status === undefined || status.primaryKeyLabels.every((label) => labels.includes(label))) {
+  if (status === undefined || holdsKeys(labels, status)) {
     await dialog.confirm('The vault restarts. Calls and recording continue.');
     await switchToken(dialog, local, dropIn, async () => {
       if ((await vault('status')).state !== 'uninitialised') await vault('unseal', { pin });
@@ -220,19 +205,4 @@ export async function createSoftwareToken(dialog: Dialog): Promise<void> {
     }
   });
   dialog.terminal.print(AFTER_NEW_KEYS, PIN_NOT_STORED);
-}
-
-/** A destroyed key is gone only once these copies are. */
-export async function deleteReplacedTokens(dialog: Dialog): Promise<void> {
-  const { vault, inFolder } = await openVault(dialog);
-  const names = (await inFolder('ls')).split('\n').filter((name) => /^replaced-\d+$/.test(name));
-  if (names.length === 0) throw refusal('No replaced token is on this machine.');
-  if ((await vault('status')).state !== 'unsealed')
-    throw refusal('Unlock the vault first, to show that its token works.');
-  await dialog.confirmByName(
-    `This deletes ${names.join(', ')} for good.`,
-    'First check that old recordings play.',
-  );
-  await inFolder('rm -r -- "$@"', ...names);
-  dialog.terminal.print('Deleted.');
 }

@@ -11,10 +11,8 @@ import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { copyFolder } from './copy-folder.js';
 import { openDiskMachine } from './machine.js';
 import {
-  hasSwitched,
-  isRecordingsMounted,
-  mountPair,
   MOVE_FILES,
+  moveRecordings,
   PAIR_UNIT,
   PAIR_VOLUME,
   RECORDINGS,
@@ -80,23 +78,15 @@ async function copyAndSwitch(): Promise<void> {
   });
 }
 
-async function main(): Promise<void> {
-  await machine.remove(MOVE_FILES.consent);
-  await report({});
-  if (await isRecordingsMounted(machine)) {
-    if (!(await hasSwitched(machine))) throw new Error(`another volume is mounted at ${RECORDINGS}`);
-    await run(['umount', RECORDINGS]);
-  }
-  await ((await hasSwitched(machine)) ? mountPair(machine) : copyAndSwitch());
-  if (statSync(RECORDINGS).dev !== statSync(dirname(RECORDINGS)).dev)
-    throw new Error('the old folder is hidden');
+function deleteOld(): void {
   asOwner(() => {
     for (const name of readdirSync(RECORDINGS)) rmSync(`${RECORDINGS}/${name}`, { recursive: true });
   });
-  await machine.remove(MOVE_FILES.folder);
 }
 
-main().catch(async (error: unknown) => {
+const isOldFolderVisible = (): boolean => statSync(RECORDINGS).dev === statSync(dirname(RECORDINGS)).dev;
+
+moveRecordings(machine, { copyAndSwitch, isOldFolderVisible, deleteOld }).catch(async (error: unknown) => {
   await report({ problem: describeErrorChain(error) }).catch(() => undefined);
   exitOnError(error);
 });

@@ -130,7 +130,7 @@ export async function createPair(machine: DiskMachine, disks: readonly Disk[]): 
   await run(['systemctl', 'start', MOVE_UNIT]);
 }
 
-export async function mountPair({ run }: DiskMachine): Promise<void> {
+async function mountPair({ run }: DiskMachine): Promise<void> {
   const unit = await run(['systemd-escape', '--path', '--suffix=mount', RECORDINGS]);
   await run(['systemctl', 'daemon-reload']);
   await run(['systemctl', 'start', unit.trim()]);
@@ -159,4 +159,24 @@ export async function switchToPair(machine: DiskMachine, finishCopy: () => Promi
     await machine.remove(MOVE_FILES.pause);
     if (hasRecorder) await run(['systemctl', 'start', '--no-block', RECORDER]);
   }
+}
+
+interface MoveSteps {
+  readonly copyAndSwitch: () => Promise<void>;
+  readonly isOldFolderVisible: () => boolean;
+  readonly deleteOld: () => void;
+}
+
+/** Starts or resumes the move, in a private mount namespace. The old files go only once the pair is mounted in their place. */
+export async function moveRecordings(machine: DiskMachine, steps: MoveSteps): Promise<void> {
+  await machine.remove(MOVE_FILES.consent);
+  await machine.write(MOVE_FILES.state, '{}');
+  if (await isRecordingsMounted(machine)) {
+    if (!(await hasSwitched(machine))) throw new Error(`another volume is mounted at ${RECORDINGS}`);
+    await machine.run(['umount', RECORDINGS]);
+  }
+  await ((await hasSwitched(machine)) ? mountPair(machine) : steps.copyAndSwitch());
+  if (!steps.isOldFolderVisible()) throw new Error('the old folder is hidden');
+  steps.deleteOld();
+  await machine.remove(MOVE_FILES.folder);
 }

@@ -9,8 +9,12 @@ import type { ContactBooking } from './schemas.js';
 /**
  * A clinic says what a patient is being treated for. An agent learns it only from a caller whose identity is confirmed,
  * so the history shows agents no visits.
- * @throws PANEL_NOT_FOUND
  */
+export function maySeeVisits(actor: Actor): boolean {
+  return isSupervisor(actor) || actor.roles.includes('complianceOfficer');
+}
+
+/** @throws PANEL_NOT_FOUND */
 export async function listContactBookings(
   sources: HistorySources,
   actor: Actor,
@@ -21,7 +25,7 @@ export async function listContactBookings(
   const { changes } = await admit(context, 'reviewContact', { actor })('contactChanges', {
     callId: contactId,
   });
-  const showsVisits = isSupervisor(actor) || actor.roles.includes('complianceOfficer');
+  const showsVisits = maySeeVisits(actor);
   if (showsVisits)
     for (const patient of new Set(changes.map(({ patientRef }) => patientRef)))
       context.audit(actor.accountId, 'contactBookingsViewed', contactId, 'done', { patient });

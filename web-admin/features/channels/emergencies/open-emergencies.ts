@@ -87,6 +87,13 @@ function withReports(
   return [...byId.values()].filter(({ outcome }) => outcome === null);
 }
 
+/** A patient who is still waiting has the alarms of the queue and of the inbox. */
+function needsUser({ state, createdWallMs, takenWallMs }: Entry, nowWallMs: number): boolean {
+  const isTaken = Math.abs(nowWallMs - (takenWallMs ?? -Infinity)) < TAKEN_MS;
+  if (state === 'talking' || state === 'waiting' || isTaken) return false;
+  return state === 'gone' || nowWallMs - createdWallMs >= PENDING_MS;
+}
+
 export class OpenEmergencies {
   readonly #parts: Pick<RouteParts, 'context' | 'live'>;
   #stored: StoredEmergencies = { rows: [], groups: [], conversations: [] };
@@ -179,19 +186,10 @@ export class OpenEmergencies {
     return [...this.#openAlarms(entries), ...(isRejected || wasRejected ? [rejected] : [])];
   }
 
-  /** A patient who is still waiting has the alarms of the queue and of the inbox. */
   #openAlarms(entries: readonly Entry[]): readonly FeatureAlarm[] {
     const { clock } = this.#parts.context;
     const [nowMs, nowWallMs] = [clock.monotonicMs(), clock.wallMs()];
-    const due = entries.filter(({ state, createdWallMs, takenWallMs }) => {
-      if (
-        state === 'talking' ||
-        state === 'waiting' ||
-        Math.abs(nowWallMs - (takenWallMs ?? -Infinity)) < TAKEN_MS
-      )
-        return false;
-      return state === 'gone' || nowWallMs - createdWallMs >= PENDING_MS;
-    });
+    const due = entries.filter((entry) => needsUser(entry, nowWallMs));
     this.#dueSinceMs = new Map(due.map(({ id }) => [id, this.#dueSinceMs.get(id) ?? nowMs]));
     const overdue = due.filter(
       ({ id, channel }) => channel !== 'call' || nowMs - (this.#dueSinceMs.get(id) ?? 0) >= GONE_GRACE_MS,

@@ -2,12 +2,17 @@
  * Finds what the site would give up with a machine (docs/adr/0128). The machine is off and the store may have no quorum,
  * so this reads the local replica and asks the other machines. One that does not respond has no copy.
  */
+import { fillText } from '#cluster/base/formats.js';
 import { sum } from '#cluster/base/lists.js';
+import type { TextTable } from '#cluster/base/text-table.js';
 import { LISTED } from '#cluster/store/store.js';
 import { DIGITS } from '#ops/backup/target/file-objects.js';
 import type { ImmutableFiles } from '#ops/backup/target/immutable-files-port.js';
+import { membershipErrors } from '#ops/membership/errors.js';
+import type { Params } from '#ops/runner/plan.js';
 import type { Vaults } from '#web-admin/site-state/service-group.js';
 import type { Parts } from './feature.js';
+import { messages } from './messages.js';
 import type { OnlyCopy } from './schemas.js';
 import { findExports } from './vault-recovery.js';
 
@@ -54,28 +59,50 @@ async function countRecordings(parts: Parts, hostId: string): Promise<number> {
   return count;
 }
 
-/** Lists the fingerprints of the keys that a vault has now or, failing that, could be restored with. */
-async function listSafeKeys(parts: Parts, { id, status }: Vaults['all'][number]): Promise<readonly string[]> {
+type Vault = Vaults['all'][number];
+
+/** Returns the fingerprints of the keys that a vault has now, or undefined if only its exports can tell. */
+function findLiveKeys({ status }: Vault): readonly string[] | undefined {
   const isWhole =
     status !== undefined &&
     status.keys.length > 0 &&
     !status.alarms.some(({ code }) => code === 'vaultTokenMissing' || code === 'vaultKeyMissing');
-  if (isWhole) return status.keys.flatMap((key) => (key.destroyedWallMs === null ? key.fingerprint : []));
-  return [...new Set((await findExports(parts, id)).flatMap(({ liveKeys }) => liveKeys))];
+  return isWhole
+    ? status.keys.flatMap((key) => (key.destroyedWallMs === null ? key.fingerprint : []))
+    : undefined;
+}
+
+/**
+ * Lists the vaults that outlast a machine, each with the keys that it is known to have. Pure.
+ * @param own The machine's vault.
+ */
+export function listRemainingVaults(
+  vaults: readonly Vault[],
+  recorders: readonly { readonly id: string; readonly location: string }[],
+  own: Vault,
+  isRemoval: boolean,
+): readonly { readonly id: string; readonly keys?: readonly string[] | undefined }[] {
+  // A location's vault goes with its last node, so its export could not be restored anywhere.
+  const isKept =
+    !isRemoval || recorders.some(({ id, location }) => id !== own.hostId && location === own.location);
+  const others = vaults
+    .filter((vault) => vault !== own)
+    .map((vault) => ({ id: vault.id, keys: findLiveKeys(vault) }));
+  return isKept ? [...others, { id: own.id }] : others;
 }
 
 async function countUndecryptable(parts: Parts, hostId: string, isRemoval: boolean): Promise<number> {
   const { vaults, archives, store } = parts;
   const own = vaults.all.find((vault) => vault.hostId === hostId);
   if (own === undefined) return 0;
-  // A location's vault goes with its last node, so its export could not be restored anywhere.
-  const isKept =
-    !isRemoval || archives.all.some(({ id, location }) => id !== hostId && location === own.location);
-  const remaining = [
-    ...vaults.all.filter((vault) => vault !== own),
-    ...(isKept ? [{ ...own, status: undefined }] : []),
+  const listExported = async (id: string) => [
+    ...new Set((await findExports(parts, id)).flatMap(({ liveKeys }) => liveKeys)),
   ];
-  const keysByVault = await Promise.all(remaining.map((vault) => listSafeKeys(parts, vault)));
+  const keysByVault = await Promise.all(
+    listRemainingVaults(vaults.all, archives.all, own, isRemoval).map(
+      async ({ id, keys }) => keys ?? listExported(id),
+    ),
+  );
   const [row] = await store
     .within(DEADLINE_MS)
     .readReplica([UNDECRYPTABLE_PARTS, own.id, JSON.stringify(keysByVault.flat())]);
@@ -139,4 +166,29 @@ export async function findOnlyCopies(parts: Parts, hostId: string, isRemoval: bo
     ...(await findUncopiedFiles(parts, hostId)),
     { kind: 'unmerged', count: unmerged.length },
   ].filter(({ count }) => count > 0);
+}
+
+/**
+ * @returns The parameter that puts an accepted loss into the operation's audit entry.
+ * @throws HOST_HAS_ONLY_COPY, also if the check fails.
+ */
+export async function checkCopies(
+  parts: Parts,
+  hostId: string,
+  isRemoval: boolean,
+  acceptsLoss = false,
+): Promise<Params> {
+  const copies = await findOnlyCopies(parts, hostId, isRemoval).catch((error: unknown) => {
+    parts.log.warn({ err: error, hostId }, 'cannot tell whether a machine has the only copy of anything');
+    return [{ kind: 'unknown', count: 1 }];
+  });
+  if (copies.length === 0) return {};
+  const texts: TextTable = messages;
+  const list = copies
+    .map(({ kind, count }) =>
+      fillText((texts[`onlyCopy.${kind}`] ?? messages['onlyCopy.unknown']).en, { count: String(count) }),
+    )
+    .join('; ');
+  if (!acceptsLoss) throw membershipErrors.HOST_HAS_ONLY_COPY({ hostId, list });
+  return { acceptedLoss: list };
 }

@@ -6,7 +6,7 @@ import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { flag, strict, text } from '#appliance/business/base/schemas.js';
 import { createClient } from '#cluster/base/contract.js';
-import { fillHint, type TextTable } from '#cluster/base/text-table.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { FILE_COPIES_CONTRACT } from '#cluster/contracts/file-copies.js';
 import {
   INVITATION_KINDS,
@@ -17,18 +17,16 @@ import { configHints } from '#cluster/schema/hints.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
 import { LocationSchema, SiteNodeSchema } from '#firmware-config/schema/site.js';
 import { membershipErrors } from '#ops/membership/errors.js';
-import type { Params } from '#ops/runner/plan.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { openDrillSite } from '../drills/routes.js';
 import { admitPlan } from './admit-plan.js';
 import type { Parts } from './feature.js';
-import { hints, messages } from './messages.js';
-import { collectionsOf, findOnlyCopies, findUncopiedFiles } from './only-copies.js';
+import { hints } from './messages.js';
+import { checkCopies, collectionsOf, findOnlyCopies, findUncopiedFiles } from './only-copies.js';
 import { removePlan } from './remove-plan.js';
 import { MembershipView, OnlyCopy } from './schemas.js';
 import { assertMayChangeHere } from './site-change.js';
 import { listVaultSteps, offerToEmptyVaults } from './vault-recovery.js';
-import { fillText } from '#cluster/base/formats.js';
 
 const KIND = 'admit';
 const REMOVAL_KIND = 'removeHost';
@@ -55,31 +53,6 @@ async function assertHarmless(
   // With a second DR node, the phase would come from the store's lease, which knows nothing of this promotion.
   const { own } = await commands.ask('node', 'drStatus');
   if (own.isFenced || own.phase !== 'waiting') throw membershipErrors.JOIN_WHILE_PROMOTED();
-}
-
-/**
- * @returns The parameter that puts an accepted loss into the operation's audit entry.
- * @throws HOST_HAS_ONLY_COPY, also if the check fails.
- */
-async function checkCopies(
-  parts: Parts,
-  hostId: string,
-  isRemoval: boolean,
-  acceptsLoss = false,
-): Promise<Params> {
-  const copies = await findOnlyCopies(parts, hostId, isRemoval).catch((error: unknown) => {
-    parts.log.warn({ err: error, hostId }, 'cannot tell whether a machine has the only copy of anything');
-    return [{ kind: 'unknown', count: 1 }];
-  });
-  if (copies.length === 0) return {};
-  const texts: TextTable = messages;
-  const list = copies
-    .map(({ kind, count }) =>
-      fillText((texts[`onlyCopy.${kind}`] ?? messages['onlyCopy.unknown']).en, { count: String(count) }),
-    )
-    .join('; ');
-  if (!acceptsLoss) throw membershipErrors.HOST_HAS_ONLY_COPY({ hostId, list });
-  return { acceptedLoss: list };
 }
 
 async function findOperationId({ operations, clock }: Parts): Promise<string | null> {

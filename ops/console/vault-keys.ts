@@ -1,0 +1,55 @@
+/** The console's steps that can give up the last copy of a vault's keys. */
+import type { Client } from '#cluster/base/contract.js';
+import type { ConsoleStatus, VaultConsoleContract } from '#cluster/contracts/vault-console.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
+import { refusal, type Dialog } from './dialog.js';
+
+export interface LocalVault {
+  readonly node: NodeConfig;
+  readonly vault: Client<VaultConsoleContract>;
+  /** Runs a shell script in the vault's folder, as the vault's user. */
+  readonly inFolder: (script: string, ...args: readonly string[]) => Promise<string>;
+}
+
+/** Whether the vault can change to a token without new keys. */
+export function holdsKeys(tokenLabels: readonly string[], { primaryKeyLabels }: ConsoleStatus): boolean {
+  return primaryKeyLabels.every((label) => tokenLabels.includes(label));
+}
+
+export function confirmNewKeys(dialog: Dialog, { peerFingerprint }: ConsoleStatus): Promise<void> {
+  return dialog.confirmByName(
+    'The vault will give up its present keys, and generate new ones.',
+    peerFingerprint === null
+      ? 'It has pinned no other vault. Without one, NO EARLIER RECORDING CAN BE PLAYED AGAIN.'
+      : 'First check on the Keys page that the other vault can decrypt ALL recordings.',
+  );
+}
+
+export async function restoreKeys(dialog: Dialog, { vault }: LocalVault): Promise<boolean> {
+  const { state } = await vault('status');
+  // As after a key ceremony that was held by mistake on a new machine.
+  const givesUp =
+    state !== 'uninitialised' &&
+    (await dialog.askYes('This vault has keys. Give up any that the backup lacks?'));
+  if (givesUp) await dialog.confirmByName('Recordings that only those keys can decrypt are lost.');
+  const options = [...(await dialog.askCustodianOptions()), ...(givesUp ? ['--give-up-keys'] : [])];
+  return (
+    dialog.wardline('vault', 'restore', ...options) &&
+    dialog.wardline('vault', 'approvers', 'list') &&
+    dialog.wardline('vault', 'unlock')
+  );
+}
+
+/** A destroyed key is gone only once these copies are. */
+export async function deleteReplacedTokens(dialog: Dialog, { vault, inFolder }: LocalVault): Promise<void> {
+  const names = (await inFolder('ls')).split('\n').filter((name) => /^replaced-\d+$/.test(name));
+  if (names.length === 0) throw refusal('No replaced token is on this machine.');
+  if ((await vault('status')).state !== 'unsealed')
+    throw refusal('Unlock the vault first, to show that its token works.');
+  await dialog.confirmByName(
+    `This deletes ${names.join(', ')} for good.`,
+    'First check that old recordings play.',
+  );
+  await inFolder('rm -r -- "$@"', ...names);
+  dialog.terminal.print('Deleted.');
+}
