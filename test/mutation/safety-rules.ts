@@ -2,16 +2,20 @@
  * The rules whose failure harms a patient or a record (docs/developer/safety-rules.md). `npm run test:mutation` mutates
  * the sources of each area, and runs that area's tests against each mutant.
  */
-export interface SafetyArea {
-  /** Paths from the project root. A source belongs to one area. */
+export interface ListedArea {
+  /**
+   * Paths from the project root. A folder ends with a slash, and stands for every file below it, also a future one. A file
+   * belongs to the area that names it, or else its nearest folder.
+   */
   readonly sources: readonly string[];
-  /** Unit test files. They run many times in one process, so a test must not change state that outlives it. */
-  readonly tests: readonly string[];
+  /** Unit tests besides each source's own, which has the same path in test/unit. */
+  readonly otherTests?: readonly string[];
 }
 
-export const SAFETY_RULES: Readonly<Record<string, SafetyArea>> = {
+export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
   emergency: {
     sources: [
+      'appliance/business/channels/inbox/emergency-replies.ts',
       'appliance/business/channels/inbox/plan-queue.ts',
       'appliance/business/channels/inbox/plan-urgency.ts',
       'appliance/call-control/acd/model/assign-conversations.ts',
@@ -23,72 +27,58 @@ export const SAFETY_RULES: Readonly<Record<string, SafetyArea>> = {
       'appliance/call-control/acd/model/queue-order.ts',
       'appliance/call-control/acd/model/unattended-phones.ts',
       'appliance/call-control/callbacks/callback-limits.ts',
+      'appliance/call-control/calls/acceptance-prompt.ts',
       'appliance/call-control/calls/model/call-attendance.ts',
       'appliance/call-control/calls/model/call-emergency.ts',
       'appliance/call-control/calls/model/call-outcome.ts',
+      'appliance/call-control/emergency/',
       'appliance/call-control/emergency/emergency-feed.ts',
-      'appliance/call-control/emergency/emergency-supervisor.ts',
-      'appliance/call-control/emergency/model/choose-nodes.ts',
-      'appliance/call-control/emergency/model/phone-liveness.ts',
-      'appliance/call-control/emergency/model/supervision.ts',
       'appliance/call-control/inbound/admission.ts',
       'appliance/call-control/inbound/rejected-emergencies.ts',
       'appliance/call-control/routing/model/decide-route.ts',
       'appliance/call-control/routing/model/decide-trigger.ts',
     ],
-    tests: [
-      'test/unit/appliance/business/channels/inbox/plan-urgency.test.ts',
-      'test/unit/appliance/call-control/acd/model/assign-conversations.test.ts',
-      'test/unit/appliance/call-control/acd/model/capped-callbacks.test.ts',
+    otherTests: [
       'test/unit/appliance/call-control/acd/model/dispatch-state.test.ts',
       'test/unit/appliance/call-control/acd/model/emergency-ladder.test.ts',
-      'test/unit/appliance/call-control/callbacks/callback-limits.test.ts',
-      'test/unit/appliance/call-control/calls/model/call-attendance.test.ts',
-      'test/unit/appliance/call-control/calls/model/call-emergency.test.ts',
       'test/unit/appliance/call-control/digit-rules.test.ts',
-      'test/unit/appliance/call-control/emergency/emergency-supervisor.test.ts',
       'test/unit/appliance/call-control/emergency/missed-emergencies.test.ts',
-      'test/unit/appliance/call-control/emergency/model/choose-nodes.test.ts',
-      'test/unit/appliance/call-control/emergency/model/phone-liveness.test.ts',
-      'test/unit/appliance/call-control/emergency/model/supervision.test.ts',
-      'test/unit/appliance/call-control/inbound/admission.test.ts',
-      'test/unit/appliance/call-control/routing/model/decide-route.test.ts',
-      'test/unit/appliance/call-control/routing/model/decide-trigger.test.ts',
+    ],
+  },
+  'emergency-list': {
+    sources: [
+      'appliance/business/channels/emergencies/',
+      'appliance/business/channels/inbox/conversation-follow-up.ts',
+      'appliance/call-control/cdr/outbox-emergencies.ts',
+      'cluster/store/emergency-rows.ts',
+      'web-admin/features/channels/emergencies/',
     ],
   },
   identity: {
     sources: [
       'appliance/business/channels/chat/chat-identity.ts',
+      'appliance/business/channels/follow-up/link-tokens.ts',
       'appliance/business/channels/sms/code-budgets.ts',
       'appliance/business/channels/sms/one-time-codes.ts',
       'appliance/business/patients/access/caller-identity.ts',
       'appliance/business/patients/access/model/identity-proof.ts',
       'appliance/business/patients/patient-index/decide-identity.ts',
+      'appliance/business/patients/patient-index/identity-checks.ts',
       'appliance/business/patients/patient-index/index-keys.ts',
       'appliance/business/patients/patient-index/loaded-numbers.ts',
-      'appliance/business/patients/patient-index/identity-checks.ts',
+      'appliance/business/patients/tickets/presented-number.ts',
     ],
-    tests: [
-      'test/unit/appliance/business/channels/chat/birth-date.test.ts',
-      'test/unit/appliance/business/channels/chat/chat-identity.test.ts',
-      'test/unit/appliance/business/channels/sms/one-time-codes.test.ts',
-      'test/unit/appliance/business/patients/access/caller-identity.test.ts',
-      'test/unit/appliance/business/patients/access/model/identity-proof.test.ts',
-      'test/unit/appliance/business/patients/patient-index/decide-identity.test.ts',
-      'test/unit/appliance/business/patients/patient-index/index-keys.test.ts',
-      'test/unit/appliance/business/patients/patient-index/loaded-numbers.test.ts',
-      'test/unit/appliance/business/patients/patient-index/identity-checks.test.ts',
-    ],
+    otherTests: ['test/unit/appliance/business/channels/chat/birth-date.test.ts'],
   },
   access: {
     sources: [
-      'appliance/business/patients/access/admit.ts',
-      'appliance/business/patients/access/model/clinic-scope.ts',
-      'appliance/business/patients/access/model/purposes.ts',
-      'appliance/business/patients/access/model/reach.ts',
-      'appliance/business/patients/access/search-limit.ts',
-      'web-admin/features/patients/screen-pop/call-access.ts',
-      'web-admin/features/patients/screen-pop/model/record-grants.ts',
+      'appliance/business/patients/access/',
+      'appliance/business/telephony/sip-traces/read-trace.ts',
+      'web-admin/auth/directory-review.ts',
+      'web-admin/auth/model/plain-agent.ts',
+      'web-admin/auth/refresh-tokens.ts',
+      'web-admin/auth/slips.ts',
+      'web-admin/features/patients/screen-pop/',
       'web-admin/features/patients/screen-pop/model/served-call.ts',
       'web-admin/features/patients/voicemail/model/standing-grant.ts',
       'web-admin/features/recording/recordings/break-glass-monitor.ts',
@@ -97,19 +87,26 @@ export const SAFETY_RULES: Readonly<Record<string, SafetyArea>> = {
       'web-admin/features/recording/recordings/policy.ts',
       'web-admin/http/access.ts',
     ],
-    tests: [
-      'test/unit/appliance/business/patients/access/admit.test.ts',
-      'test/unit/appliance/business/patients/access/model/clinic-scope.test.ts',
-      'test/unit/appliance/business/patients/access/model/purposes.test.ts',
-      'test/unit/appliance/business/patients/access/model/reach.test.ts',
-      'test/unit/appliance/business/patients/access/search-limit.test.ts',
-      'test/unit/web-admin/features/patients/screen-pop/call-access.test.ts',
-      'test/unit/web-admin/features/patients/screen-pop/model/record-grants.test.ts',
-      'test/unit/web-admin/features/patients/voicemail/model/standing-grant.test.ts',
-      'test/unit/web-admin/features/recording/recordings/break-glass.test.ts',
-      'test/unit/web-admin/features/recording/recordings/model/access-request.test.ts',
-      'test/unit/web-admin/features/recording/recordings/policy.test.ts',
-      'test/unit/web-admin/http/access.test.ts',
+  },
+  reports: {
+    sources: [
+      'appliance/business/patients/access/model/report-release.ts',
+      'appliance/business/patients/access/reports/',
+      'appliance/business/patients/assistant/model/report-lines.ts',
+      'appliance/business/patients/connectors/fhir/read-results.ts',
+      'appliance/business/patients/connectors/report-marks.ts',
+      'appliance/business/patients/patient-index/review/held-reports.ts',
+    ],
+  },
+  messages: {
+    sources: [
+      'appliance/business/channels/campaigns/plan-reminders.ts',
+      'appliance/business/channels/campaigns/reminder-rules.ts',
+      'appliance/business/patients/appointments/contact-changes.ts',
+      'appliance/business/patients/his-outbox/appointment-writes.ts',
+      'appliance/business/patients/patient-index/stored-time.ts',
+      'cluster/rules/appointments/model/change-text.ts',
+      'cluster/rules/appointments/model/visit-time.ts',
     ],
   },
   'opt-out': {
@@ -119,53 +116,36 @@ export const SAFETY_RULES: Readonly<Record<string, SafetyArea>> = {
       'appliance/business/channels/sms/opt-out-replies.ts',
       'appliance/business/channels/sms/opt-outs.ts',
     ],
-    tests: [
-      'test/unit/appliance/business/channels/campaigns/contact-check.test.ts',
-      'test/unit/appliance/business/channels/contact-limit/contact-limit.test.ts',
-      'test/unit/appliance/business/channels/sms/opt-out-replies.test.ts',
-      'test/unit/appliance/business/channels/sms/opt-outs.test.ts',
-    ],
   },
   'key-release': {
     sources: [
-      'appliance/key-vault/access/accesses.ts',
-      'appliance/key-vault/access/approvers.ts',
-      'appliance/key-vault/access/check-grant.ts',
-      'appliance/key-vault/access/verify-approval.ts',
+      'appliance/key-vault/access/',
       'web-admin/auth/approval-state.ts',
       'web-admin/auth/approvals.ts',
-    ],
-    tests: [
-      'test/unit/appliance/key-vault/access/accesses.test.ts',
-      'test/unit/appliance/key-vault/access/approvers.test.ts',
-      'test/unit/appliance/key-vault/access/check-grant.test.ts',
-      'test/unit/appliance/key-vault/access/verify-approval.test.ts',
-      'test/unit/web-admin/auth/approval-state.test.ts',
-      'test/unit/web-admin/auth/approvals.test.ts',
     ],
   },
   retention: {
     sources: [
       'appliance/business/base/expired-rows.ts',
+      'appliance/key-vault/clock-guard.ts',
       'appliance/key-vault/keys/retention.ts',
       'cluster/dr/merge-protections.ts',
       'cluster/store/clock-guard.ts',
+      'web-admin/features/recording/retention/',
       'web-admin/features/recording/retention/call-conditions.ts',
-      'web-admin/features/recording/retention/expiry-job.ts',
-      'web-admin/features/recording/retention/expiry-ledger.ts',
-      'web-admin/features/recording/retention/holds.ts',
-      'web-admin/features/recording/retention/model/retention-rules.ts',
     ],
-    tests: [
-      'test/unit/appliance/business/base/expired-rows.test.ts',
-      'test/unit/appliance/key-vault/keys/retention.test.ts',
-      'test/unit/cluster/dr/merge-protections.test.ts',
-      'test/unit/cluster/store/clock-guard.test.ts',
-      'test/unit/web-admin/features/recording/retention/expiry-job.test.ts',
-      'test/unit/web-admin/features/recording/retention/expiry-ledger.test.ts',
-      'test/unit/web-admin/features/recording/retention/holds.test.ts',
-      'test/unit/web-admin/features/recording/retention/model/retention-rules.test.ts',
+  },
+  'last-copy': {
+    sources: [
+      'cluster/dr/member-files.ts',
+      'ops/console/store-menu.ts',
+      'ops/console/vault-keys.ts',
+      'ops/disks/',
+      'ops/disks/copy-folder.ts',
+      'web-admin/features/site/dr-status/model/decide-agreement.ts',
+      'web-admin/features/site/membership/only-copies.ts',
     ],
+    otherTests: ['test/unit/ops/disks/disks.test.ts'],
   },
   promotion: {
     sources: [
@@ -179,16 +159,54 @@ export const SAFETY_RULES: Readonly<Record<string, SafetyArea>> = {
       'cluster/site-role/decide-site-role.ts',
       'cluster/site-role/site-lease.ts',
     ],
-    tests: [
-      'test/unit/cluster/dr/dr-control.test.ts',
-      'test/unit/cluster/dr/epoch-keeper.test.ts',
-      'test/unit/cluster/dr/epoch-state.test.ts',
-      'test/unit/cluster/dr/held-work.test.ts',
-      'test/unit/cluster/dr/member-keeper.test.ts',
-      'test/unit/cluster/dr/preconditions.test.ts',
-      'test/unit/cluster/dr/raft-members.test.ts',
-      'test/unit/cluster/site-role/decide-site-role.test.ts',
-      'test/unit/cluster/site-role/site-lease.test.ts',
-    ],
   },
+};
+
+/** The files in those folders that are not mutated, by reason. */
+export const EXEMPT: Readonly<Record<string, readonly string[]>> = {
+  'It decides nothing about a patient or a record.': [
+    'appliance/business/patients/access/agent-call.ts',
+    'appliance/business/patients/access/his-features.ts',
+    'appliance/business/patients/access/index.ts',
+    'appliance/business/patients/access/limit-settings.ts',
+    'appliance/business/patients/access/public-slots.ts',
+    'appliance/call-control/emergency/duty-mobile-test.ts',
+    'web-admin/features/recording/retention/codecs.ts',
+  ],
+  'It only lists roles.': [
+    'appliance/business/patients/access/model/roles.ts',
+    'web-admin/features/recording/retention/model/approvals.ts',
+    'web-admin/features/patients/screen-pop/model/approvals.ts',
+  ],
+  'It is mostly wording. Its own test checks what a page may show.': [
+    'appliance/business/patients/access/reports/report-page.ts',
+  ],
+  'It stores settings. Its own test checks the defaults.': [
+    'appliance/business/patients/access/reports/release-settings.ts',
+  ],
+  'It is mostly command lines. test/unit/ops/disks has the tables of its decisions.': [
+    'ops/disks/machine.ts',
+    'ops/disks/mirrors.ts',
+    'ops/disks/move-main.ts',
+    'ops/disks/recordings-pair.ts',
+  ],
+  'It has unit tests, which have not been measured against mutants yet.': [
+    'appliance/business/patients/access/outreach-index.ts',
+    'appliance/call-control/emergency/callback-hand-over.ts',
+    'appliance/call-control/emergency/phone-watch.ts',
+    'appliance/call-control/emergency/tie-trunks.ts',
+    'appliance/key-vault/access/audit-witness.ts',
+    'web-admin/features/recording/retention/clock-watch.ts',
+    'web-admin/features/recording/retention/periods.ts',
+  ],
+  'It has no unit test of its own yet, and is tested through its callers.': [
+    'appliance/business/patients/access/answered-call.ts',
+    'appliance/business/patients/access/call-patients.ts',
+    'appliance/business/patients/access/clinic-map.ts',
+    'appliance/business/patients/access/record-use.ts',
+    'appliance/business/patients/access/self-service.ts',
+    'appliance/call-control/emergency/hand-over-header.ts',
+    'appliance/key-vault/access/refusals.ts',
+    'web-admin/features/patients/screen-pop/model/mask-patient.ts',
+  ],
 };

@@ -1,7 +1,7 @@
 /** Runs an area's tests once to learn what each covers, and then runs against each mutant the tests that reach it. */
 import { basename } from 'node:path';
 import { compiledUrlOf, instrument, type Mutant } from './instrument.js';
-import type { SafetyArea } from './safety-rules.js';
+import type { SafetyArea } from './list-areas.js';
 import { Worker, type PassedTrial, type Trial } from './worker.js';
 
 export type Verdict = 'killed' | 'timedOut' | 'survived' | 'uncovered';

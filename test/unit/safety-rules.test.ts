@@ -1,21 +1,40 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-import { SAFETY_RULES } from '#test/mutation/safety-rules.js';
-import { projectRoot } from '#test/support/project-files.js';
+import { exists, listAreas, ownTestOf } from '#test/mutation/list-areas.js';
+import { EXEMPT, SAFETY_RULES } from '#test/mutation/safety-rules.js';
 import { assert, spec } from '#test/support/spec.js';
 
 spec('the list of safety rules', (it) => {
-  const sources = Object.values(SAFETY_RULES).flatMap((area) => area.sources);
-  const tests = Object.values(SAFETY_RULES).flatMap((area) => area.tests);
+  const listed = Object.values(SAFETY_RULES).flatMap((area) => area.sources);
+  const exempt = Object.values(EXEMPT).flat();
+  const areas = [...listAreas().values()];
+  const sources = areas.flatMap((area) => area.sources);
 
   it('names only files that exist', () => {
+    const paths = [...listed, ...exempt, ...areas.flatMap((area) => area.tests)];
     assert.equal(
-      [...sources, ...tests].filter((path) => !existsSync(join(projectRoot, path))),
+      paths.filter((path) => !exists(path)),
       [],
     );
   });
 
   it('counts each source once', () => {
     assert.equal(sources, [...new Set(sources)]);
+  });
+
+  it('has a unit test for each file in a safety folder', () => {
+    const untested = sources.filter((source) => !listed.includes(source) && !exists(ownTestOf(source)));
+    assert.equal(
+      untested.map(ownTestOf),
+      [],
+      'write these tests, or exempt their sources in test/mutation/safety-rules.ts',
+    );
+  });
+
+  it('exempts only files that a folder would include', () => {
+    const isInFolder = (path: string): boolean =>
+      listed.some((entry) => path.startsWith(entry)) && !listed.includes(path);
+    assert.equal(
+      exempt.filter((path) => !isInFolder(path)),
+      [],
+    );
   });
 });

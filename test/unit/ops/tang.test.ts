@@ -1,7 +1,8 @@
 /** The order of the changes to the LUKS header, and the recorded route. image-iso.test.ts runs the real programs. */
 import { checkTang } from '#ops/tang/check-tang.js';
-import { enrolTang } from '#ops/tang/enrolment.js';
+import { enrolTang, removeTang } from '#ops/tang/enrolment.js';
 import { readHeader, type Pipe } from '#ops/tang/header.js';
+import { cases } from '#test/support/cases.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 const [FIRST, SECOND] = ['10.9.0.1', '10.9.0.2:7500'];
@@ -129,3 +130,33 @@ spec('unlocking by TPM and Tang', (it) => {
     assert.equal(await check(), ['tangNoRoute', '', '10.1.0.12/24']);
   });
 });
+
+cases(
+  'the return to the TPM alone',
+  async (failing: string) => {
+    const steps: string[] = [];
+    const pipe: Pipe = async (_input, ...command) => {
+      const [step] =
+        /--wipe-slot=\w+|--tpm2-device|--test-passphrase --token-only|token remove/.exec(command.join(' ')) ??
+        [];
+      if (step === failing) throw new Error('failed');
+      if (step !== undefined && !steps.includes(step)) steps.push(step);
+      return '';
+    };
+    await removeTang(pipe, { keyslots: ['2'] } as never, 'key').catch(() => steps.push('failed'));
+    return steps.join(', ');
+  },
+  [
+    [
+      "removes Tang's key last",
+      'none',
+      '--wipe-slot=tpm2, --tpm2-device, --test-passphrase --token-only, token remove, --wipe-slot=2',
+    ],
+    ['keeps it if the TPM takes no key', '--tpm2-device', '--wipe-slot=tpm2, failed'],
+    [
+      "keeps it if the TPM's key does not open the disk",
+      '--test-passphrase --token-only',
+      '--wipe-slot=tpm2, --tpm2-device, failed',
+    ],
+  ],
+);

@@ -1,7 +1,13 @@
 import { composeText } from '#appliance/business/channels/sms/compose-sms.js';
 import { draftSms } from '#appliance/business/channels/sms/model/sms-draft.js';
-import { asksForReply, findApproved } from '#appliance/business/channels/sms/model/abilities.js';
+import {
+  asksForReply,
+  findApproved,
+  listAbilities,
+  withoutPrompts,
+} from '#appliance/business/channels/sms/model/abilities.js';
 import type { SmsSettings } from '#cluster/schema/sms.js';
+import { cases } from '#test/support/cases.js';
 import { assert, spec } from '#test/support/spec.js';
 
 spec('fitting a text to an SMS connection', (it) => {
@@ -55,3 +61,67 @@ spec('fitting a text to an SMS connection', (it) => {
     assert.is(compose('aliyun', byReply, byReply), byReply);
   });
 });
+
+const ALL = ['receipts', 'replies', 'freeText', 'emergencyAdvice', 'codes', 'changes', 'clinicNotices'];
+const approved = (id: string, text = '') => ({ id, text, providerId: '1' });
+const NOTICE = '停诊。已知悉请回复1，需要改约请回复2。';
+const ADVICE = approved('own', '您描述的情况可能危及生命，请立即拨打120。回复1，我们马上给您回电。');
+
+cases(
+  'an SMS connection lacks',
+  (given: { kind: string; isOneWay?: true; hasToken?: false; templates?: readonly object[] }) => {
+    const { templates = [], hasToken = true, ...gateway } = given;
+    const abilities: readonly string[] = listAbilities({ gateway, templates } as SmsSettings, hasToken);
+    return ALL.filter((one) => !abilities.includes(one)).join(' ');
+  },
+  [
+    ['nothing as a session', { kind: 'smpp', hasToken: false }, ''],
+    ['nothing with callbacks', { kind: 'http' }, ''],
+    [
+      'all that arrives, without a token for callbacks',
+      { kind: 'http', hasToken: false },
+      'receipts replies emergencyAdvice',
+    ],
+    ['replies on a one-way account', { kind: 'smpp', isOneWay: true }, 'replies emergencyAdvice'],
+    [
+      'every text without approved templates',
+      { kind: 'aliyun' },
+      'freeText emergencyAdvice codes changes clinicNotices',
+    ],
+    ['nothing with approved free text', { kind: 'tencent', templates: [approved('text', '{text}')] }, ''],
+    [
+      'a text whose own template is not approved',
+      { kind: 'aliyun', templates: [approved('text'), { id: 'identity-code', text: '' }] },
+      'codes',
+    ],
+    [
+      'only free text with a template for each use',
+      {
+        kind: 'aliyun',
+        templates: [
+          approved('identity-code'),
+          approved('appointment-change'),
+          approved('clinic-cancellation', NOTICE),
+          ADVICE,
+        ],
+      },
+      'freeText',
+    ],
+    [
+      'notices whose approved text asks for a reply that cannot arrive',
+      { kind: 'smpp', isOneWay: true, templates: [approved('clinic-cancellation', NOTICE)] },
+      'replies emergencyAdvice clinicNotices',
+    ],
+    [
+      'no notices if that request can be removed',
+      { kind: 'smpp', isOneWay: true, templates: [{ id: 'clinic-cancellation', text: NOTICE }] },
+      'replies emergencyAdvice',
+    ],
+  ],
+);
+
+cases('a text for an account without replies', withoutPrompts, [
+  ["loses a reminder's prompt", '请复诊。确认请回复1，取消请回复2。', '请复诊。'],
+  ['gets another way to rebook', NOTICE, '停诊。需要改约请致电医院。'],
+  ["keeps an author's words", '不适请回复1或拨打120。', '不适请回复1或拨打120。'],
+]);

@@ -6,11 +6,13 @@ import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import {
   bookableUntil,
   isClash,
+  isDueBetween,
   visitTimeOf,
   wordVisitTime,
 } from '#cluster/rules/appointments/model/visit-time.js';
 import { ENGLISH_WORDS, valueWords } from '#cluster/rules/speech/model/value-words.js';
 import type { MappedOperation } from '#cluster/schema/interfaces.js';
+import { cases } from '#test/support/cases.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const ZONE = 'Asia/Shanghai';
@@ -89,3 +91,18 @@ spec('the time of a visit', (it) => {
     );
   });
 });
+
+cases(
+  'a visit from 08:00 to 12:00 (bookable until, due from 11:59, due from 12:00, told as)',
+  (isPeriod: boolean) => {
+    const at = (hours: number, minutes = 0): number => Date.UTC(2027, 0, 2, hours, minutes);
+    const visit = { startWallMs: at(8), endWallMs: at(12), isPeriod };
+    const { day, time } = wordVisitTime(visit, 'UTC');
+    const dues = [at(11, 59), at(12)].map((fromWallMs) => isDueBetween(visit, fromWallMs, at(13)));
+    return [new Date(bookableUntil(visit)).toISOString().slice(11, 16), ...dues, `${day} ${time}`];
+  },
+  [
+    ['lasts to its end as a session', true, ['11:30', true, false, '2027-01-02 08:00-12:00']],
+    ['is over at its start otherwise', false, ['08:00', false, false, '2027-01-02 08:00']],
+  ],
+);

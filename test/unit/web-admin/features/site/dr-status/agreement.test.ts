@@ -5,7 +5,6 @@ import { toFailure } from '#ops/runner/execution.js';
 import { AGREED_KINDS, agreementStep } from '#web-admin/features/site/dr-status/agreement-step.js';
 import { compareReplicas } from '#web-admin/features/site/dr-status/compare-replicas.js';
 import { MemberWatch } from '#web-admin/features/site/dr-status/member-watch.js';
-import { decideRepair, findDisagreement } from '#web-admin/features/site/dr-status/model/decide-agreement.js';
 import { commandsOver } from '#web-admin/site-state/local-commands.js';
 import { panelWith, sendAsPeer } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -17,23 +16,6 @@ const LEADERLESS = { leaderId: '' };
 const PROMOTED = { leaderId: 'd', voters: 'd', report: { epoch: 1 } };
 const HEALTHY = { a: {}, b: {}, d: {} };
 const SPLIT = { a: { voters: 'a', index: 500 }, b: LEADERLESS };
-const FIVE = { ...HEALTHY, e: {}, w: {} };
-
-const SCENES: readonly (readonly [string, Nodes, string?])[] = [
-  ['an election', { a: LEADERLESS, b: LEADERLESS, d: { down: 'node' } }],
-  ['a member that is cut off', { ...HEALTHY, d: { leaderId: '', index: 5 } }],
-  ['a member that lacks the last change of voters', { ...HEALTHY, d: { voters: 'ab', index: 99 } }],
-  ['a fenced site with its own leader', { ...HEALTHY, d: PROMOTED }],
-  ['a learner', { a: { voters: 'a' }, b: { voters: 'b', report: { isLearner: true } } }],
-  ['a witness that is a learner', { a: { voters: 'a' }, w: { voters: 'a' } }],
-  ['a pair whose other node is off', { a: LEADERLESS, b: { down: 'node' } }],
-  ['one stopped store of three', { a: LEADERLESS, b: LEADERLESS, d: { down: 'rqlited' } }],
-  ['a sole voter that has overtaken its partner', SPLIT, 'storeSplit'],
-  ['two leaders', { ...HEALTHY, b: { leaderId: 'b' } }, 'storeSplit'],
-  ['other voters at the same index', { ...HEALTHY, b: { voters: 'ab', nonVoters: 'd' } }, 'storeSplit'],
-  ['a voter that has left the site', { a: { ...LEADERLESS, voters: 'ab' } }, 'storeCopyLost'],
-  ['a pair with a stopped store', { a: LEADERLESS, b: { down: 'rqlited' } }, 'storeCopyLost'],
-];
 
 /** Runs the step on members that change after 10 s. */
 async function runStep(first: Nodes, later = first): Promise<string> {
@@ -59,11 +41,6 @@ async function runStep(first: Nodes, later = first): Promise<string> {
 }
 
 spec('agreement between the members of the store', (it) => {
-  for (const [scene, nodes, code] of SCENES)
-    it(`finds ${code ?? 'no disagreement'} for ${scene}`, () => {
-      assert.is(findDisagreement(exampleMembers(nodes))?.code, code);
-    });
-
   it('raises the alarm only for a disagreement that lasts', () => {
     const watch = new MemberWatch();
     const raised = [SPLIT, SPLIT, HEALTHY, SPLIT, SPLIT, SPLIT, SPLIT, HEALTHY].map((nodes, index) => {
@@ -113,20 +90,5 @@ spec('agreement between the members of the store', (it) => {
       ['a calls', 'd tickets'],
     );
     assert.equal(comparedIds, ['a', 'b', 'd']);
-  });
-
-  it('takes over only if a rebuild would lose the quorum or the records of a split', () => {
-    const decide = (nodes: Nodes, keptId: string, ...differingIds: string[]): string =>
-      Object.values(
-        decideRepair({ members: exampleMembers(nodes), differingIds, configChanges: new Map() }, keptId),
-      ).join(' ');
-    const single = { voters: 'a', nonVoters: 'd' };
-    assert.is(decide({ ...HEALTHY, d: { down: 'rqlited' } }, 'a'), 'rebuild d');
-    assert.is(decide({ a: single, d: single }, 'a', 'a', 'd'), 'rebuild d');
-    assert.is(decide({ a: single, d: single }, 'd', 'a', 'd'), 'takeOver a');
-    assert.is(decide({ a: {}, b: {} }, 'a', 'a', 'b'), 'takeOver b');
-    assert.is(decide({ ...HEALTHY, d: { leaderId: 'd', voters: 'd' } }, 'a'), 'takeOver b,d');
-    assert.is(decide(FIVE, 'b', 'e', 'a'), 'rebuild a,e');
-    assert.is(decide(FIVE, 'a', 'w'), 'witness w');
   });
 });

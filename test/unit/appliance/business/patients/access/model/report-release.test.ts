@@ -11,8 +11,10 @@ import {
   joinHistories,
   reportOf,
 } from '#appliance/business/patients/patient-index/report-history.js';
+import type { Report, ReportMarks } from '#cluster/contracts/patient.js';
 import { BLOOD_COUNT, laboratoryRules } from '#test/support/business/released-reports.js';
 import { createContext, createExchange, fhirConfig, serveHttp } from '#test/support/business/web-adapters.js';
+import { cases } from '#test/support/cases.js';
 import { hl7, line, obr, obx, pid } from '#test/support/his/hl7-text.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -185,3 +187,83 @@ spec('the release of a report', (it) => {
     assert.is(decide({}), 'sensitivityUnknown');
   });
 });
+
+interface Given {
+  readonly report?: Partial<Report>;
+  readonly marks?: Partial<Record<keyof ReportMarks, string | undefined>>;
+  readonly stated?: Parameters<typeof laboratoryRules>[0];
+}
+
+const LISTED = { examinations: ['血 常 规'] };
+const WORDS =
+  `hiv 艾滋 免疫缺陷 CD4 梅毒 TPPA TRUST RPR Syphilis 淋球菌 淋病 gonorrhoea 沙眼衣原体 HPV 乳头瘤 乙肝 乙型肝炎 丙肝 丙型肝炎 HBsAg HBV HCV
+  hepatitis 传染病 β-hCG 绒毛膜 妊娠 早孕 胎儿 pregnancy 精液 基因 染色体 亲子 genetic 精神 抑郁 毒品 吗啡 苯丙胺 癌 恶性 肿瘤 肉瘤 淋巴瘤 白血病 占位
+  malignancy carcinoma cancer`.split(/\s+/);
+
+function decideFor({ report, marks, stated }: Given): string {
+  const changed = { ...BLOOD_COUNT, ...report, marks: { ...BLOOD_COUNT.marks, ...marks } as ReportMarks };
+  return decideRelease(changed, laboratoryRules(stated));
+}
+
+cases('a report', decideFor, [
+  ['is released if it is final, whole, ordinary and of a released kind', {}, 'released'],
+  ['is released after a correction', { report: { status: 'corrected' } }, 'released'],
+  ...(['pending', 'preliminary', 'withdrawn', 'cancelled'] as const).map(
+    (status) => [`is withheld if it is ${status}`, { report: { status } }, 'notFinal'] as const,
+  ),
+  ['is withheld with a sensitive mark', { marks: { sensitive: 'yes' }, stated: LISTED }, 'sensitive'],
+  ['is withheld with a sensitive name', { report: { title: 'H I V 抗体' } }, 'sensitive'],
+  [
+    'is withheld with a critical mark',
+    { marks: { critical: 'yes' }, stated: { flagsAllCritical: true } },
+    'critical',
+  ],
+  ...['危急', 'Critical', 'PANIC'].map(
+    (text) => [`is withheld with the word ${text}`, { report: { text } }, 'critical'] as const,
+  ),
+  ['is withheld without a kind', { marks: { kind: undefined } }, 'kindUnknown'],
+  ['takes its kind from the list', { marks: { kind: undefined }, stated: LISTED }, 'released'],
+  [
+    'takes no kind from a similar name',
+    { report: { title: '血常规2' }, marks: { kind: undefined }, stated: LISTED },
+    'kindUnknown',
+  ],
+  [
+    "keeps the HIS's kind although it is listed",
+    { marks: { kind: 'pathology' }, stated: LISTED },
+    'kindWithheld',
+  ],
+  ['is withheld unless its kind is released', { stated: { isReleased: false } }, 'kindWithheld'],
+  ['is withheld with an empty sensitive mark', { marks: { sensitive: 'empty' } }, 'sensitivityUnknown'],
+  ['is released with that if it is listed', { marks: { sensitive: 'empty' }, stated: LISTED }, 'released'],
+  [
+    'is withheld with an unreadable sensitive mark',
+    { marks: { sensitive: 'unknown' }, stated: LISTED },
+    'sensitivityUnknown',
+  ],
+  ['is withheld with an empty critical mark', { marks: { critical: 'empty' } }, 'criticalUnknown'],
+  [
+    'is released with that if every critical result is flagged',
+    { marks: { critical: 'empty' }, stated: { flagsAllCritical: true } },
+    'released',
+  ],
+  [
+    'is withheld with an unreadable critical mark',
+    { marks: { critical: 'unknown' }, stated: { flagsAllCritical: true } },
+    'criticalUnknown',
+  ],
+  ['is withheld until its results are read', { marks: { content: 'unread' } }, 'resultsUnread'],
+  ['is withheld if a result is missing', { marks: { content: 'partial' } }, 'incomplete'],
+  ['is withheld without findings', { report: { text: ' ' } }, 'incomplete'],
+  ['is withheld if its text was cut', { report: { text: '白细胞…' } }, 'incomplete'],
+]);
+
+cases(
+  'the built-in sensitive words',
+  (field: 'title' | 'text') =>
+    WORDS.filter((word) => decideFor({ report: { [field]: `未见${word}。` } }) !== 'sensitive'),
+  [
+    ['each withhold a report by its name', 'title', []],
+    ['each withhold a report by its text', 'text', []],
+  ],
+);
