@@ -204,8 +204,8 @@ const FAULTS: readonly Fault[] = [
     line: 'alarms',
     code: 'ALARM',
     page: 'overview',
-    advice: /Node b had to reject an emergency call/,
-    cause: (site) => raiseAlarm(site, 'emergencyRejected', 'critical'),
+    advice: /Nobody answered an emergency call on node b/,
+    cause: (site) => raiseAlarm(site, 'calls.emergencyUnanswered', 'critical'),
   },
   {
     line: 'nodes',
