@@ -81,7 +81,7 @@ spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
     const { a } = await openChatScene(t, store);
     const client = new ChatClient(a.url);
     assert.match(await ask(client, '请问门诊几点上班？'), '普通门诊 · 门诊楼 2 至 5 层 · 周一至周六');
-    assert.match(await ask(client, '受理规范是什么', 'article:demo-complaints'), '抱歉');
+    assert.match(await ask(client, '受理规范是什么'), '抱歉');
     assert.match(await ask(client, 'What are the opening hours?'), '门诊时间');
     assert.match(await ask(client, '请问图书馆在哪里" OR *'), '抱歉');
     await client.send('嘎嘎嘎');
