@@ -3,7 +3,7 @@
  * nodes run it at once, one fails there and changes nothing. Any node may therefore migrate at any time, and may retry
  * after a lost response.
  *
- * The first is the baseline, which creates the schema of release 1.3.0 (docs/adr/0148). Never change it or a released
+ * The first is the baseline, which creates the schema of release 1.3.0 (docs/adr/0146). Never change it or a released
  * migration; add one with the next free number to the feature's file in tables/. It must keep whatever the previous
  * release uses, because nodes are upgraded one at a time.
  */

@@ -1,4 +1,4 @@
-/** Refuses a machine that a release before 1.3 has configured (docs/adr/0148). */
+/** Refuses a machine that a release before 1.3 has configured (docs/adr/0146). */
 import { findFileText } from '#cluster/base/durable-file.js';
 import { defineErrors } from '#cluster/base/errors.js';
 import { findJson } from '#cluster/base/json.js';

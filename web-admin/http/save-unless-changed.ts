@@ -1,6 +1,6 @@
 /**
  * Keeps one user's form from overwriting another's, for settings whose own storage cannot compare and swap: sealed rows,
- * and the files of the host service, the recorders and the vaults (docs/adr/0149).
+ * and the files of the host service, the recorders and the vaults (docs/adr/0147).
  */
 import { randomUUID } from 'node:crypto';
 import { nowOf, type Clock } from '#cluster/base/clock.js';

@@ -86,7 +86,9 @@ export class SettingsCopy<Active> {
 
   /** Reads from the leader or, if that fails, from the replica. */
   refresh(): Promise<void> {
-    return this.readAtLeader().catch(async () => this.#take(await this.#versions.findActive(this.#kind)));
+    return this.readAtLeader().catch(async () => {
+      this.#take(await this.#versions.findActive(this.#kind));
+    });
   }
 
   #isActive(stored: StoredConfig | undefined): boolean {
@@ -170,7 +172,7 @@ export function defineSettings<Settings extends object, Extra = unknown>(
       settingsVersions.findActive(kind).then(parse),
 
     /** Like `read`, for settings that are read at each use. It is cheaper, but cannot tell a replay (`findSettings`). */
-    async readLatest({ store, dataKey }: Pick<DataContext, 'store' | 'dataKey'>) {
+    readLatest: async ({ store, dataKey }: Pick<DataContext, 'store' | 'dataKey'>) => {
       const { settings, version } = parse(await findSettings(store, dataKey, kind));
       return { ...settings, version };
     },

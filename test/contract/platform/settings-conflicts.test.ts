@@ -1,4 +1,5 @@
 /** Two users save the same settings form, each through the panel of another node. */
+/* oxlint-disable typescript/no-unsafe-assignment, typescript/no-unsafe-member-access, typescript/no-unsafe-return -- One table reads the responses of forty routes. */
 import { EventEmitter, once } from 'node:events';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { ContractKey } from '#web-admin/http/contract.js';

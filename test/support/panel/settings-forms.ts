@@ -1,4 +1,5 @@
 /** Every settings form of the panel, with two panels on one store through which it can be saved. */
+/* oxlint-disable typescript/no-unsafe-argument, typescript/no-unsafe-assignment, typescript/no-unsafe-call, typescript/no-unsafe-member-access, typescript/no-unsafe-return -- One table reads the responses of forty routes. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
@@ -11,7 +12,6 @@ import { LICENCE_SCOPES } from '#cluster/schema/qualifications.js';
 import { ROLES } from '#cluster/schema/roles.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { ContractKey } from '#web-admin/http/contract.js';
-import type { ErrorBody } from '#web-admin/http/endpoint.js';
 import { BusinessNode, resetStore } from '../business/business-node.js';
 import { REMINDER } from '../business/campaign-scene.js';
 import { INTERFACE } from '../business/his-scene.js';
@@ -103,7 +103,7 @@ export async function openSettingsSite(t: TestContext, store: StorePort) {
     const send = async (method: string, path: string, payload?: object, more: object = {}) => {
       const request = { method: method as 'GET', url: `/api/${path}`, headers: { ...headers, ...more } };
       const response = await panel.server.inject({ ...request, ...(payload && { payload }) });
-      return response.json<View & { error?: ErrorBody }>();
+      return response.json();
     };
     return { node, panel, send };
   };
@@ -410,7 +410,7 @@ export const SETTINGS_FORMS: Readonly<Partial<Record<ContractKey, Setup>>> = {
     const { keys } = await TestPartner.create(t);
     const { partnerId } = await create(site, 'sharing/partners', { name: 'Clinic', ...keys });
     return {
-      path: `sharing/partners/${partnerId}`,
+      path: `sharing/partners/${String(partnerId)}`,
       read: 'sharing',
       pick: ({ partners }) => partners[0],
       edit: (_, mark) => ({ name: `Clinic ${mark}`, ...keys }),
@@ -421,7 +421,7 @@ export const SETTINGS_FORMS: Readonly<Partial<Record<ContractKey, Setup>>> = {
     await site.a.node.panel('putInterface', { config: INTERFACE, by: 'test' });
     const settings = { ...REMINDER, channels: ['call'] };
     return {
-      path: `campaigns/${(await create(site, 'campaigns', settings)).id}`,
+      path: `campaigns/${String((await create(site, 'campaigns', settings)).id)}`,
       edit: (_, mark) => ({ ...settings, name: `Reminder ${mark}` }),
       markOf: (campaign) => lastDigit(campaign.settings.name),
     };
