@@ -11,9 +11,15 @@ export interface LocalVault {
   readonly inFolder: (script: string, ...args: readonly string[]) => Promise<string>;
 }
 
-/** Whether the vault can change to a token without new keys. */
-export function holdsKeys(tokenLabels: readonly string[], { primaryKeyLabels }: ConsoleStatus): boolean {
-  return primaryKeyLabels.every((label) => tokenLabels.includes(label));
+/**
+ * Whether the vault must give up its keys to change to a token.
+ * @param status Undefined if the vault does not respond. A faulty driver may keep it from starting, and must still be replaceable.
+ */
+export function needsNewKeys(
+  tokenLabels: readonly string[],
+  status: ConsoleStatus | undefined,
+): status is ConsoleStatus {
+  return status?.primaryKeyLabels.some((label) => !tokenLabels.includes(label)) === true;
 }
 
 export function confirmNewKeys(dialog: Dialog, { peerFingerprint }: ConsoleStatus): Promise<void> {

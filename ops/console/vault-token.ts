@@ -22,7 +22,7 @@ import { formatCeremony } from '../init/vault-text.js';
 import { replaceRendered } from '../membership/apply.js';
 import { printable, readMember, refusal, type Dialog } from './dialog.js';
 import { withChosenFile, withCopy, withPrivateFolder } from './files.js';
-import { confirmNewKeys, holdsKeys, type LocalVault } from './vault-keys.js';
+import { confirmNewKeys, needsNewKeys, type LocalVault } from './vault-keys.js';
 
 /** A hardware token may take minutes for the keys of a ceremony. */
 const DEADLINE_MS = 300_000;
@@ -163,18 +163,8 @@ export async function connectToken(dialog: Dialog): Promise<void> {
   const labels = await tryToken(dialog, node, settings, pin);
   terminal.print('The token has passed the test.');
   const dropIn = renderTokenDropIn(settings);
-  // A faulty driver may keep the vault from starting, and must still be replaceable.
   const status = await vault('status').catch(() => undefined);
-  if (status === undefined || holdsKeys(labels, status)) {
-    await dialog.confirm('The vault restarts. Calls and recording continue.');
-    await switchToken(dialog, local, dropIn, async () => {
-      if ((await vault('status')).state !== 'uninitialised') await vault('unseal', { pin });
-      else
-        terminal.print(
-          'Next, choose "Key ceremony", or "Restore the keys" if this vault has had keys before.',
-        );
-    });
-  } else {
+  if (needsNewKeys(labels, status)) {
     terminal.print("It does not hold this vault's keys.");
     await confirmNewKeys(dialog, status);
     const custodians = await dialog.askCustodians();
@@ -183,6 +173,15 @@ export async function connectToken(dialog: Dialog): Promise<void> {
       terminal.print(formatCeremony(record), AFTER_NEW_KEYS);
     });
     await inFolder(SET_TOKEN_ASIDE, `replaced-${dialog.timestamp}`);
+  } else {
+    await dialog.confirm('The vault restarts. Calls and recording continue.');
+    await switchToken(dialog, local, dropIn, async () => {
+      if ((await vault('status')).state !== 'uninitialised') await vault('unseal', { pin });
+      else
+        terminal.print(
+          'Next, choose "Key ceremony", or "Restore the keys" if this vault has had keys before.',
+        );
+    });
   }
   terminal.print(`The vault uses the token "${settings.label}".`, PIN_NOT_STORED);
 }

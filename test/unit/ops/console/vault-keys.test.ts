@@ -1,4 +1,4 @@
-import { confirmNewKeys, deleteReplacedTokens, holdsKeys, restoreKeys } from '#ops/console/vault-keys.js';
+import { confirmNewKeys, deleteReplacedTokens, needsNewKeys, restoreKeys } from '#ops/console/vault-keys.js';
 import { cases } from '#test/support/cases.js';
 import { NAME, openDialog } from './example-dialog.js';
 
@@ -23,13 +23,17 @@ function run(step: typeof restoreKeys | typeof deleteReplacedTokens, given: Give
   return finish(step(dialog, { vault, inFolder } as never));
 }
 
+const STATUS = { primaryKeyLabels: ['sign', 'wrap'] };
+
 cases(
-  "a token holds the vault's keys",
-  (labels: readonly string[]) => holdsKeys(labels, { primaryKeyLabels: ['sign', 'wrap'] } as never),
+  'a connected token needs new keys',
+  ([labels, status]: readonly [string[], object | undefined]) => needsNewKeys(labels, status as never),
   [
-    ['if it has all of them', ['other', 'wrap', 'sign'], true],
-    ['not if it lacks one', ['sign'], false],
-    ['not if it is empty', [], false],
+    ["not if it has all of the vault's", [['other', 'wrap', 'sign'], STATUS], false],
+    ['if it lacks one', [['sign'], STATUS], true],
+    ['if it is empty', [[], STATUS], true],
+    ['not if the vault has none yet', [[], { primaryKeyLabels: [] }], false],
+    ['not if the vault does not respond', [[], undefined], false],
   ],
 );
 
