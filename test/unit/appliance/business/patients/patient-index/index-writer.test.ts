@@ -8,28 +8,34 @@ import { IndexReader } from '#appliance/business/patients/patient-index/index-re
 import {
   IndexWriter,
   READ_ROWS,
+  type DraftRow,
   type IndexChange,
 } from '#appliance/business/patients/patient-index/index-writer.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { openTableContext } from '#test/support/business/table-context.js';
+import { cases } from '#test/support/cases.js';
+import { putRows, readLines } from '#test/support/store/test-tables.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 
 const WANG = { name: '王芳', birthDate: '1980-05-17', phones: ['13800138000'] };
 const LI = { name: '李强', birthDate: '1975-02-03', phones: ['13900139000'] };
+
+const TABLES = ['his_patients', 'his_items', 'his_lookup', 'his_conflicts', 'his_polled', 'his_removals', 'audit_inbox'];
 
 const adt = (id: string, values: object) => ({ kind: 'patient', patient: { id, ...values } }) as const;
 const result = (id: string, values: object): HisEvent => ({ ...adt(id, values), isSecondary: true });
 const merge = (mergedId: string, patientId: string): HisEvent => ({ kind: 'merge', mergedId, patientId });
 
 async function open(t: TestContext, ...events: HisEvent[]) {
-  const context = await openTableContext(t, ['his_patients', 'his_items', 'his_lookup', 'audit_inbox']);
+  const context = await openTableContext(t, TABLES);
   const { store, dataKey } = context;
   const keys = new IndexKeys(() => ({ indexKey: 'key', numberPlan: exampleRouting.numberPlan }));
   const writer = new IndexWriter(context, keys, () => ['HIS']);
   const reader = new IndexReader((statement) => store.read(statement), dataKey);
   const apply = async (event: HisEvent, change: Partial<IndexChange> = {}) => {
-    const merged = event.kind === 'merge' ? [keys.patientRef(event.mergedId)] : [];
-    const refs = JSON.stringify([...writer.refsOf([event]), ...merged]);
+    const { events = [event] } = change;
+    const merged = events.flatMap((one) => (one.kind === 'merge' ? keys.patientRef(one.mergedId) : []));
+    const refs = JSON.stringify([...writer.refsOf(events), ...merged]);
     const rows = await store.read([READ_ROWS, refs, refs, refs, refs]);
     const statements = writer.plan(
       { events: [event], eventWallMs: 5000, ...change },
@@ -40,8 +46,13 @@ async function open(t: TestContext, ...events: HisEvent[]) {
   for (const event of events) await apply(event);
   const find = async (id: string) => (await reader.find(keys.patientRef(id)))?.patient;
   return {
+    context,
+    keys,
+    writer,
     apply,
     find,
+    listAppointments: async (id: string) =>
+      (await reader.listItems((await reader.find(keys.patientRef(id)))!, 'appointment')).map(({ item }) => item),
     survivorsOf: (...ids: string[]) => Promise.all(ids.map(async (id) => (await find(id))?.id)),
   };
 }
@@ -105,3 +116,150 @@ spec('identities in the patient index', (it) => {
     assert.equal((await find('A'))?.phones, []);
   });
 });
+
+const NOW_MS = 1_700_000_000_000;
+const FILE = { loadedBy: 'clerk' };
+const BOOKED = { id: 'V', status: 'booked', startWallMs: NOW_MS + 100_000_000 } as const;
+const visit = (patientId: string, values: object = {}) =>
+  ({ kind: 'appointment', patientId, appointment: { ...BOOKED, ...values } }) as const;
+const siu = (values: object = {}): HisEvent => ({ ...visit('A', values), notice: { sender: 'his', isNew: true } });
+
+type Step = readonly [HisEvent, Partial<IndexChange>?];
+
+/** Stores a record of a file, which a second person approves if it needs that. Returns what that person sees. */
+async function approve({ apply }: Awaited<ReturnType<typeof open>>, [event, change]: Step) {
+  try {
+    await apply(event, { ...FILE, ...change });
+    return [];
+  } catch (error) {
+    if (!(error instanceof FileChangeError)) throw error;
+    await apply(event, { ...FILE, ...change, approvedChanges: error.changes });
+    return error.changes.map(({ kind, patientId, name, value }) => [kind, patientId, name, value].join('|'));
+  }
+}
+
+const together = (...events: [HisEvent, ...HisEvent[]]): Step => [events[0], { events }];
+
+cases(
+  "the second person's view of a file's record",
+  async (step: Step, t) => approve(await open(t, adt('A', WANG), adt('B', LI), merge('M', 'A')), step),
+  [
+    ['is empty for a new patient', [adt('N', LI)], []],
+    ['is empty for a patient who is new in this record', together(adt('N', WANG), adt('N', LI)), []],
+    ['is empty for the known values', [adt('A', WANG)], []],
+    ['has a new number', [adt('A', { phones: LI.phones })], ['phone|A|王芳|13900139000']],
+    ['has a new date of birth', [adt('A', { birthDate: LI.birthDate })], ['birthDate|A|王芳|1975-02-03']],
+    ['has a first ID number', [adt('A', { idNumber: '11010519491231002X' })], ['idNumber|A|王芳|11010519491231002X']],
+    ['has a replacement', [adt('A', { ...WANG, name: LI.name }), { verdict: 'replace' }], ['replace|A|王芳|李强']],
+    ['has a merge', [merge('B', 'A')], ['merge|B|李强|A 王芳']],
+    ['has the merge of an unknown ID', [merge('X', 'A')], ['merge|X||A 王芳']],
+    ['has a merge into an unknown ID', [merge('B', 'X')], ['merge|B|李强|X']],
+    ['is empty for a merge that has been made', [merge('M', 'A')], []],
+    ['has that merge if the record undoes it first', together(merge('M', 'B'), merge('M', 'A')), ['merge|M||B 李强', 'merge|M||A 王芳']],
+  ],
+);
+
+spec("the approval of a file's record", (it) => {
+  it('covers only the values that the approver saw, and all of them', async (t) => {
+    const { apply } = await open(t, adt('A', WANG));
+    const approvedChanges = [{ kind: 'phone', patientId: 'A', name: WANG.name, value: '13900139000' }] as const;
+    for (const values of [{ phones: ['13700137000'] }, { phones: LI.phones, birthDate: LI.birthDate }])
+      await assertRejects(apply(adt('A', values), { ...FILE, approvedChanges }), FileChangeError);
+  });
+});
+
+cases(
+  "the survivor's confirmed numbers after a file's merge",
+  async (step: Step, t) => {
+    const index = await open(t, adt('A', WANG), adt('B', LI), adt('C', WANG), adt('D', WANG));
+    await approve(index, step);
+    return (await index.find('A'))?.phones;
+  },
+  [
+    ['include one that both records have', [merge('C', 'A')], WANG.phones],
+    ['lack one that the duplicate does not have', [merge('B', 'A')], []],
+    ['stay if the duplicate is unknown', [merge('X', 'A')], WANG.phones],
+    ['are none after several merges in one message', together(merge('C', 'A'), merge('D', 'A')), []],
+  ],
+);
+
+cases(
+  "the date of birth under a patient's new ID",
+  async ({ before = [], isFile }: { before?: readonly HisEvent[]; isFile?: true }, t) => {
+    const index = await open(t, adt('A', WANG), ...before);
+    const message = together(adt('N', {}), result('A', {}), merge('A', 'N'));
+    await (isFile ? approve(index, message) : index.apply(...message));
+    return (await index.find('N'))?.birthDate;
+  },
+  [
+    ['is carried over to an unknown ID', {}, WANG.birthDate],
+    ['is carried over to an ID that only a booking has used', { before: [visit('N')] }, WANG.birthDate],
+    ['is not by a file', { before: [visit('N')], isFile: true }, undefined],
+    ['is not to a registered patient', { before: [adt('N', { name: LI.name })] }, undefined],
+    ['is not from a record that was merged before', { before: [visit('N'), adt('B', {}), merge('A', 'B')] }, undefined],
+  ],
+);
+
+const ASKED = { isCurrent: true, askedWallMs: NOW_MS };
+
+cases(
+  'an appointment is known only from a file',
+  async (steps: readonly Step[], t) => {
+    const { apply, listAppointments } = await open(t, adt('A', WANG));
+    for (const [event, change] of steps) await apply(event, change);
+    return (await listAppointments('A')).map(({ isOnlyInFile }) => isOnlyInFile === true);
+  },
+  [
+    ['if a file has added it', [[siu(), FILE]], [true]],
+    ['not if the feed has', [[siu()]], [false]],
+    ['not if the file repeats the feed', [[siu()], [siu(), FILE]], [false]],
+    ['if the file gives it another time', [[siu()], [siu({ startWallMs: NOW_MS }), FILE]], [true]],
+    ['if the file revives it', [[siu({ status: 'cancelled' })], [siu(), FILE]], [true]],
+    ['until the feed states it', [[siu(), FILE], [siu()]], [false]],
+    ['until the HIS lists it', [[siu(), FILE], [visit('A'), ASKED]], [false]],
+    ['also after a confirmation', [[siu(), FILE], [visit('A'), { isCurrent: true }]], [true]],
+  ],
+);
+
+cases(
+  'after a list that still has it, a cancelled appointment',
+  async ({ askedAfterMs, isOneWrite }: { askedAfterMs: number; isOneWrite?: true }, t) => {
+    const { context, writer, listAppointments } = await open(t, adt('A', WANG));
+    const rows = new Map<string, DraftRow>();
+    const cancellation = writer.plan({ events: [visit('A', { status: 'cancelled' })], isCurrent: true }, rows);
+    const list = { events: [visit('A')], isCurrent: true, askedWallMs: NOW_MS + askedAfterMs };
+    const cancelled = rows.get(writer.itemRef(visit('A')))!.fields!;
+    await context.store.port.execute([...cancellation, ...writer.plan(list, rows)], 1000);
+    if (!isOneWrite) return (await listAppointments('A'))[0]?.status;
+    // A later change of the same transaction sees the predicted row.
+    const statusOf = (fields: string) => (JSON.parse(fields) as { status: string }).status;
+    return statusOf(rows.get(writer.itemRef(visit('A')))!.fields!) === statusOf(cancelled) ? 'cancelled' : 'booked';
+  },
+  [
+    ['is booked if the list was asked for later', { askedAfterMs: 1 }, 'booked'],
+    ['stays cancelled if the list was asked for at the same time', { askedAfterMs: 0 }, 'cancelled'],
+    ['stays cancelled if it was asked for up to a minute earlier', { askedAfterMs: -60_000 }, 'cancelled'],
+    ['is booked if a wrong clock has dated the cancellation', { askedAfterMs: -60_001 }, 'booked'],
+    ['is predicted as booked after a later list', { askedAfterMs: 1, isOneWrite: true }, 'booked'],
+    ['is predicted as cancelled after an earlier one', { askedAfterMs: 0, isOneWrite: true }, 'cancelled'],
+    ['is predicted as booked after a wrong clock', { askedAfterMs: -60_001, isOneWrite: true }, 'booked'],
+  ],
+);
+
+cases(
+  'the appointments that an empty list leaves, and the removals that it notes',
+  async (spared: 'all' | 'polled' | undefined, t) => {
+    const polled = visit('A', { id: 'polled' });
+    const { context, keys, writer, listAppointments } = await open(t, visit('A'), polled);
+    const { port } = context.store;
+    await putRows(port, 'his_polled', { ref: writer.itemRef(polled) });
+    await port.execute(writer.planListEnd('appointment', keys.patientRef('A'), [], NOW_MS + 1, spared), 1000);
+    const left = (await listAppointments('A')).map(({ id }) => id).toSorted();
+    return [...left, ...(await readLines(port, 'SELECT COUNT(*) FROM his_removals'))];
+  },
+  [
+    ['are none if it is whole', undefined, ['2']],
+    ['are all if it is partial', 'all', ['V', 'polled', '0']],
+    ['are those that a poll has seen', 'polled', ['polled', '1']],
+  ],
+);

@@ -2,6 +2,7 @@ import { Deadline } from '#appliance/business/base/deadline.js';
 import { PatientDirectory } from '#appliance/business/patients/patient-index/patient-directory.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
+import { cases } from '#test/support/cases.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
@@ -71,3 +72,122 @@ spec('the patient directory', (it) => {
     assert.is(directory.isUnconfirmed('13900139000', indexed as never), true);
   });
 });
+
+cases(
+  'a number that has found a patient is unconfirmed',
+  (given: object) =>
+    open().directory.isUnconfirmed(NUMBER, {
+      hasLoadedNumbers: false,
+      mergedRefs: ['duplicate'],
+      patient: { phones: ['13900139000'] },
+      ...given,
+    } as never),
+  [
+    ['if only a merged record has it', {}, true],
+    ['not if the survivor has it', { patient: { phones: [NUMBER] } }, false],
+    ["not if the HIS has never stated the survivor's numbers", { patient: {} }, false],
+    ['if the HIS has removed all of them', { patient: { phones: [] } }, true],
+    ['not without a merge or a file', { mergedRefs: [] }, false],
+  ],
+);
+
+const mapped = (...names: string[]) => ({
+  kind: 'sql',
+  uses: ['patients', 'appointments', 'reports'],
+  operations: names.map((name) => ({ name })),
+});
+
+interface Site {
+  /** The interfaces besides the one that can be asked. */
+  readonly configs?: readonly object[];
+  readonly isPollBehind?: true;
+  readonly isQueueBehind?: true;
+  readonly isDown?: true;
+  readonly adapter?: object;
+}
+
+function openSite({ configs = [], isPollBehind, isQueueBehind, isDown, adapter }: Site) {
+  const clock = new FakeClock();
+  const steps: unknown[] = [];
+  const asked = adapter && { config: { id: 'his' }, adapter, query: async (ask: () => unknown) => ask() };
+  const all = configs.map((config) => ({
+    config,
+    status: { health: isDown ? 'down' : 'up' },
+    isCurrent: () => !isPollBehind,
+  }));
+  const directory = new PatientDirectory(
+    { clock, log, isServing: () => true } as never,
+    {
+      keys: { patientRef: String },
+      links: { all, findFor: () => asked },
+      queue: { overdue: isQueueBehind ? ['queue'] : [] },
+      writer: { planListEnd: (...values: unknown[]) => steps.push(values[4] ?? 'nothing') },
+      ingest: { submit: async ({ askedWallMs }: { askedWallMs?: number }) => steps.push(askedWallMs === clock.wallMs()) },
+      reviews: {
+        submitOrHold: async (_type: string, message: unknown) =>
+          JSON.stringify(message).includes('doubted') ? 'name' : undefined,
+      },
+    } as never,
+  );
+  for (const reader of [directory.replica, directory.latest]) Object.assign(reader, { listItems: async () => [] });
+  return { directory, steps, deadline: new Deadline(clock, 1000) };
+}
+
+const PATIENT = { ref: 'p', patient: { id: 'P' }, syncedWallMs: {} } as never;
+const HL7_FEED = { kind: 'hl7', inbound: {} };
+const REPORT_POLL = [mapped('pollReports')];
+
+cases(
+  'reports that no interface can be asked for are stale',
+  async (site: Site) => (await openSite(site).directory.listItems(PATIENT, 'report')).isStale,
+  [
+    ['not while their feed works', { configs: [HL7_FEED] }, false],
+    ['while it is down', { configs: [HL7_FEED], isDown: true }, true],
+    ['while its messages wait', { configs: [HL7_FEED], isQueueBehind: true }, true],
+    ['not while another feed is down', { configs: [mapped('receivePatients')], isDown: true }, false],
+    ['not while their poll is current', { configs: REPORT_POLL }, false],
+    ['while it is behind', { configs: REPORT_POLL, isPollBehind: true }, true],
+    ['not while another poll is behind', { configs: [mapped('pollAppointments')], isPollBehind: true }, false],
+  ],
+);
+
+const listing = (count: number, more: object = {}) => ({
+  listAppointments: async () => Object.assign(Array.from({ length: count }, () => ({})), more),
+});
+
+cases(
+  'a list of appointments is dated by its request, and spares',
+  async (site: Site) => {
+    const { directory, steps, deadline } = openSite({ adapter: listing(200), ...site });
+    await directory.listItems(PATIENT, 'appointment', deadline);
+    return steps;
+  },
+  [
+    ['nothing if it is whole', {}, ['nothing', true]],
+    ['all if it was cut at 200', { adapter: listing(201) }, ['all', true]],
+    ['all if a record was unusable', { adapter: listing(1, { isPartial: true }) }, ['all', true]],
+    ['what a poll has seen', { configs: [mapped('pollAppointments')] }, ['polled', true]],
+  ],
+);
+
+cases(
+  'a search by an identifier asks the HIS, and is complete',
+  async ([identifier, found = 'P']: readonly [string, string?]) => {
+    const asked: string[] = [];
+    const answer = (by: string) => async () => {
+      asked.push(by);
+      if (found === 'error') throw new Error('the HIS is down');
+      return [{ id: found }];
+    };
+    const adapter = { findPatientsById: answer('ID'), findPatientsByIdNumber: answer('ID number') };
+    const { directory, deadline } = openSite({ adapter });
+    return [await directory.fetchByIdentifier(identifier, deadline), ...asked];
+  },
+  [
+    ['for a patient ID', ['P123'], [true, 'ID']],
+    ['for an ID number', ['11010519491231002x'], [true, 'ID number']],
+    ['for both if the check digit is wrong', ['110105194912310021'], [true, 'ID number', 'ID']],
+    ['not if the answer contradicts the index', ['P123', 'doubted'], [false, 'ID']],
+    ['not if the HIS fails', ['P123', 'error'], [false, 'ID']],
+  ],
+);

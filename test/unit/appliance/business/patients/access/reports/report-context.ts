@@ -12,6 +12,7 @@ export async function openReportContext(t: TestContext, rules: ReportRelease | n
     'report_links',
     'audit_inbox',
     'his_items',
+    'phone_bookings',
   ]);
   const settingsVersions = new ProvenSettings(tables.store.configVersions, tables.dataKey);
   const context = { ...tables, settingsVersions, timeZone: 'Asia/Shanghai', isServing: () => true };
