@@ -191,7 +191,9 @@ export const EXEMPT: Readonly<Record<string, readonly string[]>> = {
     'ops/disks/recordings-pair.ts',
   ],
   'It has unit tests, which have not been measured against mutants yet.': [
+    'appliance/business/patients/access/call-patients.ts',
     'appliance/business/patients/access/outreach-index.ts',
+    'appliance/business/patients/access/self-service.ts',
     'appliance/call-control/emergency/callback-hand-over.ts',
     'appliance/call-control/emergency/phone-watch.ts',
     'appliance/call-control/emergency/tie-trunks.ts',
@@ -201,10 +203,8 @@ export const EXEMPT: Readonly<Record<string, readonly string[]>> = {
   ],
   'It has no unit test of its own yet, and is tested through its callers.': [
     'appliance/business/patients/access/answered-call.ts',
-    'appliance/business/patients/access/call-patients.ts',
     'appliance/business/patients/access/clinic-map.ts',
     'appliance/business/patients/access/record-use.ts',
-    'appliance/business/patients/access/self-service.ts',
     'appliance/call-control/emergency/hand-over-header.ts',
     'appliance/key-vault/access/refusals.ts',
     'web-admin/features/patients/screen-pop/model/mask-patient.ts',
