@@ -6,7 +6,10 @@ cases(
   'a session ends',
   ([from, providers]: readonly [string | undefined, object]) => {
     const clock = new FakeClock();
-    const cache = { findAccount: () => ({ accountId: 'li', origin: from && { from } }), isRevoked: () => false };
+    const cache = {
+      findAccount: () => ({ accountId: 'li', origin: from && { from } }),
+      isRevoked: () => false,
+    };
     const identity = new Identity({ clock, cache, providers } as never);
     return identity.isEnded({ accountId: 'li', startedWallMs: clock.wallMs() } as never);
   },

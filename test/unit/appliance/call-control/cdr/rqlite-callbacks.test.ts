@@ -8,10 +8,21 @@ cases(
   'a stored callback is adopted by any node',
   async (row: Row, t) => {
     const store = await openTables(t, ['queue_entries']);
-    const entry = { entry_id: 'e', state: 'waiting', home_node_id: 'removed', changed_wall_ms: 999, skills: '[]' };
+    const entry = {
+      entry_id: 'e',
+      state: 'waiting',
+      home_node_id: 'removed',
+      changed_wall_ms: 999,
+      skills: '[]',
+    };
     await putRows(store, 'queue_entries', { ...entry, ...row });
     const dataKey = { decrypt: () => '138', findDecrypted: () => '138' };
-    const callbacks = new RqliteCallbacks({ store, dataKey, deadlineMs: 1000, siteNodeIds: ['a', 'b'] } as never);
+    const callbacks = new RqliteCallbacks({
+      store,
+      dataKey,
+      deadlineMs: 1000,
+      siteNodeIds: ['a', 'b'],
+    } as never);
     return (await callbacks.findCallbacks(ANY_HOME_NODE, 1000)).length === 1;
   },
   [

@@ -61,9 +61,17 @@ cases(
   [
     ['are those who are due, were reminded, or have booked', {}, 'due,told,booked'],
     ["leave out another campaign's", { row: { campaign_id: 'other' } }, 'due,booked'],
-    ['include one whose session may be under way', { row: { expires_wall_ms: PAST.expires_wall_ms + 1 } }, 'due,told,booked'],
+    [
+      'include one whose session may be under way',
+      { row: { expires_wall_ms: PAST.expires_wall_ms + 1 } },
+      'due,told,booked',
+    ],
     ['leave out a past appointment', { row: PAST }, 'due,booked'],
-    ['include one who was told of a move', { row: { ...PAST, id: 'key.c1.sms', changed_wall_ms: NOW_MS - 15 * DAY_MS } }, 'due,told,booked'],
+    [
+      'include one who was told of a move',
+      { row: { ...PAST, id: 'key.c1.sms', changed_wall_ms: NOW_MS - 15 * DAY_MS } },
+      'due,told,booked',
+    ],
     ['leave out one who was told long ago', { row: { changed_wall_ms: NOW_MS - 16 * DAY_MS } }, 'due,booked'],
     ['later include one whose appointment has changed', { changed: ['told'] }, 'due,told,booked'],
     ['later leave out the others', { changed: ['other'] }, 'due,booked'],

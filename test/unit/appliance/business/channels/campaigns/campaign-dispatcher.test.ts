@@ -92,7 +92,8 @@ async function run(given: Given, t: TestContext) {
       status: { health: 'ok' },
       queue,
       getTemplate: () => '',
-      findObstacle: (draft: SmsDraft) => (obstacle && textOf(draft).includes(obstacle[0]) ? obstacle[1] : undefined),
+      findObstacle: (draft: SmsDraft) =>
+        obstacle && textOf(draft).includes(obstacle[0]) ? obstacle[1] : undefined,
       preview: async () => {
         if (given.isInvalid) throw businessErrors.SMS_INVALID({ field: 'text', fix: '' });
       },
@@ -123,11 +124,23 @@ cases(
     ["do so for a list's correction", { ...AT_NIGHT, settings: { kind: 'list' } }, [12]],
     ['do not for a follow-up', { ...AT_NIGHT, settings: { kind: 'followUp' } }, []],
     ['do not for a call', { ...AT_NIGHT, channel: 'call' }, []],
-    ['do not for a correction that is not due', { ...AT_NIGHT, row: { due_wall_ms: MIDNIGHT_MS + 24 * HOUR_MS } }, []],
+    [
+      'do not for a correction that is not due',
+      { ...AT_NIGHT, row: { due_wall_ms: MIDNIGHT_MS + 24 * HOUR_MS } },
+      [],
+    ],
     ['do not for one that is queued', { ...AT_NIGHT, row: { state: 'queued' } }, []],
     ['include a holiday for any correction', { ...CORRECTION, ...ON_HOLIDAY, appointmentHour: 99 }, [24]],
-    ["do not include a holiday's night for a later appointment", { ...AT_NIGHT, ...ON_HOLIDAY, appointmentHour: 99 }, []],
-    ["include the night and a holiday for a clinic cancellation's SMS", { hour: 23, holiday: 1, settings: { ...PAUSES, kind: 'clinic' } }, [0.5]],
+    [
+      "do not include a holiday's night for a later appointment",
+      { ...AT_NIGHT, ...ON_HOLIDAY, appointmentHour: 99 },
+      [],
+    ],
+    [
+      "include the night and a holiday for a clinic cancellation's SMS",
+      { hour: 23, holiday: 1, settings: { ...PAUSES, kind: 'clinic' } },
+      [0.5],
+    ],
     ['do not for its call', { hour: 23, channel: 'call', settings: { kind: 'clinic' } }, []],
   ],
 );
@@ -148,10 +161,22 @@ cases(
     ["has the campaign's text", {}, ['到302']],
     ['waits while the connection cannot carry it', { obstacle: ['到', 'noReplies'] }, []],
     ['says that it is a correction', CORRECTION, [CORRECTED]],
-    ['is the plain reminder if only that is approved', { ...CORRECTION, obstacle: ['变更', 'noTemplate'] }, ['到302']],
-    ['stays a correction at any other obstacle', { ...CORRECTION, obstacle: ['变更', 'noReplies'] }, [CORRECTED]],
+    [
+      'is the plain reminder if only that is approved',
+      { ...CORRECTION, obstacle: ['变更', 'noTemplate'] },
+      ['到302'],
+    ],
+    [
+      'stays a correction at any other obstacle',
+      { ...CORRECTION, obstacle: ['变更', 'noReplies'] },
+      [CORRECTED],
+    ],
     ['fails if it is invalid', { isInvalid: true }, ['sms failed invalidMessage']],
-    ['becomes a ticket if it is an invalid correction', { ...CORRECTION, isInvalid: true }, ['sms failed invalidMessage', 'ticket high']],
+    [
+      'becomes a ticket if it is an invalid correction',
+      { ...CORRECTION, isInvalid: true },
+      ['sms failed invalidMessage', 'ticket high'],
+    ],
     [
       'of a clinic cancellation moves on to a call instead of waiting',
       { settings: { kind: 'clinic' }, obstacle: ['到', 'noTemplate'], isInvalid: true },
@@ -165,12 +190,22 @@ const ASKS = { settings: { asksAnswer: true } };
 cases(
   'the keys that a call accepts',
   async (given: Given, t) =>
-    (await run({ channel: 'call', ...given }, t)).queued.flatMap(({ calls }) => calls.map(({ keys }) => keys)),
+    (await run({ channel: 'call', ...given }, t)).queued.flatMap(({ calls }) =>
+      calls.map(({ keys }) => keys),
+    ),
   [
     ['are none without a question', {}, ['']],
     ['confirm or cancel', ASKS, ['12']],
-    ['are none for an appointment that is cancelled', { ...ASKS, content: { ...CORRECTION.content, isCancellation: true } }, ['']],
+    [
+      'are none for an appointment that is cancelled',
+      { ...ASKS, content: { ...CORRECTION.content, isCancellation: true } },
+      [''],
+    ],
     ['acknowledge a clinic cancellation', { settings: { kind: 'clinic' } }, ['12']],
-    ['do not wait for a blocked SMS', { settings: { channels: ['sms', 'call'] }, obstacle: ['到', 'noReplies'] }, ['']],
+    [
+      'do not wait for a blocked SMS',
+      { settings: { channels: ['sms', 'call'] }, obstacle: ['到', 'noReplies'] },
+      [''],
+    ],
   ],
 );

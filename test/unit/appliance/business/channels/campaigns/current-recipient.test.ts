@@ -5,7 +5,13 @@ import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { cases } from '#test/support/cases.js';
 
 const START_MS = Date.UTC(2027, 0, 1, 10);
-const BOOKED = { id: 'A', status: 'booked', startWallMs: START_MS, location: '302', department: { code: 'C', name: 'Cardiology' } };
+const BOOKED = {
+  id: 'A',
+  status: 'booked',
+  startWallMs: START_MS,
+  location: '302',
+  department: { code: 'C', name: 'Cardiology' },
+};
 const VALUES = { date: '2027-01-01', time: '10:00', location: '302', department: 'Heart clinic' };
 
 interface Given {
@@ -39,9 +45,18 @@ async function derive(given: Given): Promise<string> {
       hasCancelled: async () => given.isCancelledByOutbox === true,
     },
   };
-  const content = { number: '+8613800138000', values: VALUES, link: { id: 'A', startWallMs: START_MS }, ...given.content };
+  const content = {
+    number: '+8613800138000',
+    values: VALUES,
+    link: { id: 'A', startWallMs: START_MS },
+    ...given.content,
+  };
   const recipient = { patientRef: 'p', channel: 'sms', content };
-  const current = await findCurrent(parts as never, recipient as never, { kind, smsText: '{location}' } as never);
+  const current = await findCurrent(
+    parts as never,
+    recipient as never,
+    { kind, smsText: '{location}' } as never,
+  );
   return current ? `${current.content.values.department} ${current.content.values.location}` : 'withdrawn';
 }
 
@@ -54,16 +69,28 @@ cases(
   [
     ['goes out', {}, SENT],
     ['goes out if the HIS no longer lists it', { appointments: [] }, SENT],
-    ['is withdrawn if it stands again, at any time', { appointments: [{ startWallMs: START_MS + HOUR_MS }] }, 'withdrawn'],
+    [
+      'is withdrawn if it stands again, at any time',
+      { appointments: [{ startWallMs: START_MS + HOUR_MS }] },
+      'withdrawn',
+    ],
     ['is withdrawn if the visit has taken place', { appointments: [{ status: 'fulfilled' }] }, 'withdrawn'],
     ['is withdrawn if the patient is unknown', { isUnknown: true }, 'withdrawn'],
     ['is withdrawn if the patient has another number', { phone: '13900139000' }, 'withdrawn'],
     ['is withdrawn if another takes its time', { appointments: [CANCELLED, { id: 'B' }] }, 'withdrawn'],
-    ['goes out beside one at another time', { appointments: [CANCELLED, { id: 'B', startWallMs: START_MS + HOUR_MS }] }, SENT],
+    [
+      'goes out beside one at another time',
+      { appointments: [CANCELLED, { id: 'B', startWallMs: START_MS + HOUR_MS }] },
+      SENT,
+    ],
     ['is left to a clinic cancellation', { notices: [['waiting', 'A']] }, 'withdrawn'],
     ['is not left to a notice that was withdrawn', { notices: [['cancelled', 'A']] }, SENT],
     ["is not left to another appointment's notice", { notices: [['waiting', 'B']] }, SENT],
-    ['is left to the confirmation of a cancellation through Wardline', { isCancelledByOutbox: true }, 'withdrawn'],
+    [
+      'is left to the confirmation of a cancellation through Wardline',
+      { isCancelledByOutbox: true },
+      'withdrawn',
+    ],
   ],
 );
 
@@ -71,7 +98,11 @@ const CORRECTION = { content: { corrects: { ...VALUES, location: '101' } } };
 
 cases('a waiting correction', (given: Given) => derive({ ...CORRECTION, ...given }), [
   ['has the present values', { appointments: [{ location: '505' }] }, 'Cardiology 505'],
-  ["keeps a list's own name of the department", { kind: 'list', appointments: [{ location: '505' }] }, 'Heart clinic 505'],
+  [
+    "keeps a list's own name of the department",
+    { kind: 'list', appointments: [{ location: '505' }] },
+    'Heart clinic 505',
+  ],
   ['is withdrawn if the change is undone', { appointments: [{ location: '101' }] }, 'withdrawn'],
   ['of a list is withdrawn then too', { kind: 'list', appointments: [{ location: '101' }] }, 'withdrawn'],
   ['is withdrawn if the patient has another number', { phone: '13900139000' }, 'withdrawn'],

@@ -46,7 +46,15 @@ async function send({ state = 'bot', request, triage, isBad }: Given, t: TestCon
       reportUnopened: async (_id: string, text: string) => steps.push(`report ${text}`),
     },
   } as never);
-  const message = { token: 'token', id: 'm', text: 'born 1980', language: 'en', mayOpen: true, choice: '2', seenId: 's' };
+  const message = {
+    token: 'token',
+    id: 'm',
+    text: 'born 1980',
+    language: 'en',
+    mayOpen: true,
+    choice: '2',
+    seenId: 's',
+  };
   const outcome = await chats.send({ ...message, ...request } as never);
   return [outcome, ...steps].join(', ');
 }
@@ -57,7 +65,11 @@ cases("a chat's message", send, [
   ['goes to the bot', {}, 'stored, bot gets born 1980|2|s'],
   ['ends the dialogue if it is an emergency', EMERGENCY, 'stored, bot leaves'],
   ['keeps the dialogue during the urgency question', { triage: { isHandled: true } }, 'stored'],
-  ['is replaced after a denial by the held text, which confirms nothing', { triage: { heldText: 'book' } }, 'stored, bot gets book|none|'],
+  [
+    'is replaced after a denial by the held text, which confirms nothing',
+    { triage: { heldText: 'book' } },
+    'stored, bot gets book|none|',
+  ],
   ['does not go to the bot from the queue', { state: 'queued' }, 'stored'],
 ]);
 
@@ -67,8 +79,16 @@ cases('a message that cannot be read', (given: Given, t) => send({ ...given, isB
   ['becomes an emergency, without the digits of an identity check', {}, 'stored, escalate born ••••'],
   ['keeps its digits for an agent', { state: 'active' }, 'stored, escalate born 1980'],
   ['opens a chat', { state: null }, 'opened, escalate born 1980'],
-  ["opens one beyond the sender's ordinary limit", { state: null, request: { mayOpen: false } }, 'opened, escalate born 1980'],
-  ['opens one within that limit', { state: null, request: { mayOpenForEmergency: false } }, 'opened, escalate born 1980'],
+  [
+    "opens one beyond the sender's ordinary limit",
+    { state: null, request: { mayOpen: false } },
+    'opened, escalate born 1980',
+  ],
+  [
+    'opens one within that limit',
+    { state: null, request: { mayOpenForEmergency: false } },
+    'opened, escalate born 1980',
+  ],
   ['is reported beyond both limits', { state: null, request: FULL }, 'reported, report born 1980'],
   ['has no limit in an open chat', { state: 'queued', request: FULL }, 'stored, escalate born 1980'],
   ['does not reopen an ended chat', { state: 'ended' }, 'ended'],

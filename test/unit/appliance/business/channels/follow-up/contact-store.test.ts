@@ -17,8 +17,17 @@ const REPEATED = 'open 0 2';
 cases(
   'the state, the step, the invitation and the due hour of a follow-up that continues',
   async ({ contact, outbox = 'sms_messages', sent = 'delivered', isFinal }: Given, t) => {
-    const port = await openTables(t, ['follow_up_enrolments', 'follow_up_contacts', 'sms_messages', 'outbound_calls']);
-    await putRows(port, 'follow_up_enrolments', { id: 'e', end_reason: 'readmitted', is_final: isFinal ? 1 : 0 });
+    const port = await openTables(t, [
+      'follow_up_enrolments',
+      'follow_up_contacts',
+      'sms_messages',
+      'outbound_calls',
+    ]);
+    await putRows(port, 'follow_up_enrolments', {
+      id: 'e',
+      end_reason: 'readmitted',
+      is_final: isFinal ? 1 : 0,
+    });
     await putRows(port, outbox, { id: 'sent', state: sent, created_wall_ms: HOUR_MS });
     await putRows(port, 'follow_up_contacts', {
       enrolment_id: 'e',
@@ -34,14 +43,26 @@ cases(
   },
   [
     ['keep a link that was sent, and wait a day', {}, 'open 1 sent 25'],
-    ['keep a call that was made', { outbox: 'outbound_calls', sent: 'answered', contact: { step: 2 } }, 'open 2 sent 25'],
-    ['wait at most half of the time that was left', { contact: { expires_wall_ms: 11 * HOUR_MS } }, 'open 1 sent 6'],
+    [
+      'keep a call that was made',
+      { outbox: 'outbound_calls', sent: 'answered', contact: { step: 2 } },
+      'open 2 sent 25',
+    ],
+    [
+      'wait at most half of the time that was left',
+      { contact: { expires_wall_ms: 11 * HOUR_MS } },
+      'open 1 sent 6',
+    ],
     ['repeat a cancelled invitation', { sent: 'cancelled' }, REPEATED],
     ['repeat an expired one', { sent: 'expired' }, REPEATED],
     ['repeat one that an opt-out has stopped', { sent: 'optedOut' }, REPEATED],
     ['repeat one that a limit has stopped', { sent: 'limited' }, REPEATED],
     ["return to the agents' list", { contact: { step: 3, delivery_id: null } }, 'open 2 2'],
-    ['wait for the opening if nothing was sent', { contact: { step: 0, delivery_id: null, opens_wall_ms: 9 * HOUR_MS } }, 'scheduled 0 9'],
+    [
+      'wait for the opening if nothing was sent',
+      { contact: { step: 0, delivery_id: null, opens_wall_ms: 9 * HOUR_MS } },
+      'scheduled 0 9',
+    ],
     ['stay after a final end', { isFinal: true }, 'cancelled 1 sent'],
     ['stay after the expiry', { contact: { expires_wall_ms: 2 * HOUR_MS } }, 'cancelled 1 sent'],
     ['stay after an answer', { contact: { state: 'partial' } }, 'partial 1 sent'],

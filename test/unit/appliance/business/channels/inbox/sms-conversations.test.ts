@@ -1,4 +1,7 @@
-import { encryptPhone, planAddMessage } from '#appliance/business/channels/conversations/conversation-rows.js';
+import {
+  encryptPhone,
+  planAddMessage,
+} from '#appliance/business/channels/conversations/conversation-rows.js';
 import { SmsConversations } from '#appliance/business/channels/inbox/sms-conversations.js';
 import { SMS_FIELD } from '#appliance/business/channels/sms/sms-rows.js';
 import { businessErrors } from '#appliance/business/errors.js';
@@ -104,24 +107,63 @@ cases(
   'the answer to an SMS, and its entry on the list of emergencies',
   async (given: Given, t) => {
     const { store, sent } = await receive(given, t);
-    return [...sent.map(({ kind }) => kind), ...(await readLines(store.port, 'SELECT channel, id FROM emergencies'))];
+    return [
+      ...sent.map(({ kind }) => kind),
+      ...(await readLines(store.port, 'SELECT channel, id FROM emergencies')),
+    ];
   },
   [
     ['are none for a routine message', { texts: ['A parking?'] }, []],
-    ['are the advice and an entry for an emergency', { texts: ['A chest pain'] }, ['emergency sms-0', 'sms sms-0']],
+    [
+      'are the advice and an entry for an emergency',
+      { texts: ['A chest pain'] },
+      ['emergency sms-0', 'sms sms-0'],
+    ],
     ['are the question for a possible emergency', { texts: ['A dizzy'] }, ['question sms-0']],
     ['follow a yes to the question', { texts: ['A 1'], open: ASKED }, ['emergency c', 'sms c']],
     ['confirm a denial', { texts: ['A 2'], open: ASKED }, ['clear c']],
     ['say that the denial holds', { texts: ['A parking?'], open: CLEARED }, ['uphold c']],
-    ['say so while an agent is only assigned', { texts: ['A parking?'], open: CLEARED, agent: 'assigned' }, ['uphold c']],
-    ['leave that to an agent who has written', { texts: ['A parking?'], open: CLEARED, agent: 'written' }, []],
-    ['escalate a new alarm after a denial, without a second question', { texts: ['A dizzy'], open: CLEARED }, ['emergency c', 'sms c']],
-    ['ask while an agent is only assigned', { texts: ['A dizzy'], open: {}, agent: 'assigned' }, ['question c']],
-    ['leave a possible emergency to an agent who has written', { texts: ['A dizzy'], open: {}, agent: 'written' }, []],
-    ['ask about a 1 after a hint', { texts: ['A 1'], open: { suspicion: 'hinted' }, agent: 'written' }, ['question c']],
+    [
+      'say so while an agent is only assigned',
+      { texts: ['A parking?'], open: CLEARED, agent: 'assigned' },
+      ['uphold c'],
+    ],
+    [
+      'leave that to an agent who has written',
+      { texts: ['A parking?'], open: CLEARED, agent: 'written' },
+      [],
+    ],
+    [
+      'escalate a new alarm after a denial, without a second question',
+      { texts: ['A dizzy'], open: CLEARED },
+      ['emergency c', 'sms c'],
+    ],
+    [
+      'ask while an agent is only assigned',
+      { texts: ['A dizzy'], open: {}, agent: 'assigned' },
+      ['question c'],
+    ],
+    [
+      'leave a possible emergency to an agent who has written',
+      { texts: ['A dizzy'], open: {}, agent: 'written' },
+      [],
+    ],
+    [
+      'ask about a 1 after a hint',
+      { texts: ['A 1'], open: { suspicion: 'hinted' }, agent: 'written' },
+      ['question c'],
+    ],
     ["ignore another sender's denial", { texts: ['B dizzy'], open: CLEARED }, ['question sms-0']],
-    ['ignore a denial in an ended conversation', { texts: ['A dizzy'], open: { ...CLEARED, state: 'ended' } }, ['question sms-0']],
-    ['ignore a denial in a chat', { texts: ['A dizzy'], open: { ...CLEARED, channel: 'chat' } }, ['question sms-0']],
+    [
+      'ignore a denial in an ended conversation',
+      { texts: ['A dizzy'], open: { ...CLEARED, state: 'ended' } },
+      ['question sms-0'],
+    ],
+    [
+      'ignore a denial in a chat',
+      { texts: ['A dizzy'], open: { ...CLEARED, channel: 'chat' } },
+      ['question sms-0'],
+    ],
   ],
 );
 
@@ -146,7 +188,11 @@ cases(
     return [
       ...failure,
       ...entries.map(({ reason, phone, text }) =>
-        [reason, phone && dataKey.decrypt('emergencies.phone', phone), text && dataKey.decrypt('emergencies.text', text)]
+        [
+          reason,
+          phone && dataKey.decrypt('emergencies.phone', phone),
+          text && dataKey.decrypt('emergencies.text', text),
+        ]
           .filter(Boolean)
           .join(' '),
       ),
@@ -157,14 +203,26 @@ cases(
     ['lists it with its number and text', { texts: ['A crash'] }, ['unreadable +8613800138000 crash']],
     ['lists it even if it is damaged', { texts: ['A damaged'] }, ['unreadable']],
     ['does not list what the other node has added', { texts: ['A crash, but added by the other node'] }, []],
-    ["still adds its sender's emergency", { texts: ['A damaged', 'A chest pain'] }, ['emergency', 'unreadable']],
-    ["still adds another sender's emergency", { texts: ['A damaged', 'B chest pain'] }, ['emergency', 'unreadable']],
+    [
+      "still adds its sender's emergency",
+      { texts: ['A damaged', 'A chest pain'] },
+      ['emergency', 'unreadable'],
+    ],
+    [
+      "still adds another sender's emergency",
+      { texts: ['A damaged', 'B chest pain'] },
+      ['emergency', 'unreadable'],
+    ],
     [
       'holds up only its sender during an outage of a peer',
       { texts: ['A no peer', 'A hello', 'B chest pain'] },
       ['HIS_UNAVAILABLE', 'emergency', 'waits 0', 'waits 1'],
     ],
-    ['waits during an outage of the store', { texts: ['A no store', 'B hello'] }, ['STORE_UNAVAILABLE', 'waits 0', 'waits 1']],
+    [
+      'waits during an outage of the store',
+      { texts: ['A no store', 'B hello'] },
+      ['STORE_UNAVAILABLE', 'waits 0', 'waits 1'],
+    ],
     [
       'stops at an outage of the store while it adds messages singly',
       { texts: ['A no store', 'B hello'], suspects: [0, 1] },

@@ -17,7 +17,8 @@ function open({ isAvailable }: Given) {
   };
   const codes = {
     isAvailable: isAvailable ?? true,
-    deliver: async ({ phone, isDecoy }: { phone: string; isDecoy: boolean }) => sent.push(`${isDecoy ? 'decoy' : 'code'} to ${phone}`) > 0,
+    deliver: async ({ phone, isDecoy }: { phone: string; isDecoy: boolean }) =>
+      sent.push(`${isDecoy ? 'decoy' : 'code'} to ${phone}`) > 0,
   };
   return { sent, messages: new PatientMessages({ timeZone: 'UTC' } as never, sms as never, codes as never) };
 }

@@ -34,7 +34,15 @@ cases(
   [
     ['is refused', {}, 'noReplies'],
     ['differs from one on a connection that does', { hasReplies: true }, 'goes on'],
-    ['differs from one that asks for none', { message: { content: { number: '+8613800138000', text: '请准时。' } } }, 'goes on'],
-    ['differs from emergency advice, which must go out', { message: { isOptional: false, content: { number: '+4915112345678', text: '回复1' } } }, 'foreignNumber'],
+    [
+      'differs from one that asks for none',
+      { message: { content: { number: '+8613800138000', text: '请准时。' } } },
+      'goes on',
+    ],
+    [
+      'differs from emergency advice, which must go out',
+      { message: { isOptional: false, content: { number: '+4915112345678', text: '回复1' } } },
+      'foreignNumber',
+    ],
   ],
 );

@@ -3,7 +3,13 @@ import { openTableContext } from '#test/support/business/table-context.js';
 import { cases } from '#test/support/cases.js';
 import { findErrorCode } from '#test/support/error-code.js';
 
-const CALL = { account: { accountId: 'li' }, callId: 'c', number: '138', isAnswered: true, isFromPatient: true };
+const CALL = {
+  account: { accountId: 'li' },
+  callId: 'c',
+  number: '138',
+  isAnswered: true,
+  isFromPatient: true,
+};
 
 cases(
   'a search for the caller',

@@ -9,7 +9,13 @@ import { openReportContext } from './reports/report-context.js';
 const NOW_MS = 1_700_000_000_000;
 const at = (hours: number) => ({ startWallMs: NOW_MS + hours * HOUR_MS });
 const SLOT = { id: 'S', ...at(48) };
-const APPOINTMENT = { id: 'A', status: 'booked', ...at(1), department: { code: 'ONC', name: 'Oncology' }, doctor: 'Chen' };
+const APPOINTMENT = {
+  id: 'A',
+  status: 'booked',
+  ...at(1),
+  department: { code: 'ONC', name: 'Oncology' },
+  doctor: 'Chen',
+};
 const CALL = { callId: 'call', requestKey: 'key', callerNumber: 'caller', ref: 'offered' };
 const FEED = { config: { kind: 'hl7', inbound: {} }, adapter: { book: true, cancel: true } };
 
@@ -53,10 +59,16 @@ async function open(given: Given, t: TestContext) {
     },
     directory: {
       listItems: async (_patient: object, kind: keyof typeof items) => ({
-        items: items[kind].map(({ ref, item }) => ({ ref, item: kind === 'report' ? { ...item, text: undefined } : item })),
+        items: items[kind].map(({ ref, item }) => ({
+          ref,
+          item: kind === 'report' ? { ...item, text: undefined } : item,
+        })),
         isStale,
       }),
-      latest: { find: async () => patient, listItems: async (_patient: object, kind: keyof typeof items) => items[kind] },
+      latest: {
+        find: async () => patient,
+        listItems: async (_patient: object, kind: keyof typeof items) => items[kind],
+      },
     },
     heldReports: { findMatcher: async () => () => false },
     sendReportLink: async (_patient: object, number: string, _key: string, page?: object) => {
@@ -82,7 +94,9 @@ cases(
   'the appointments that a caller hears',
   async (given: Given, t) => {
     const found = await (await open(given, t)).service.handlers.nextAppointments(CALL);
-    return found.outcome === 'ok' ? found.appointments.map((one) => [one.ref, ...Object.keys(one).toSorted()].join(' ')) : found.outcome;
+    return found.outcome === 'ok'
+      ? found.appointments.map((one) => [one.ref, ...Object.keys(one).toSorted()].join(' '))
+      : found.outcome;
   },
   [
     ['name the clinic after a code', {}, ['a0 department doctor ref startWallMs status']],
@@ -106,10 +120,26 @@ cases(
     [
       'is the name and the times after a code, earliest first',
       { asks: 'verified', appointments: [at(2), {}, { status: 'cancelled' }, at(-1)] },
-      { outcome: 'ok', ref: 'p', name: 'Wang', upcoming: [{ ref: 'a1', ...at(1) }, { ref: 'a0', ...at(2) }] },
+      {
+        outcome: 'ok',
+        ref: 'p',
+        name: 'Wang',
+        upcoming: [
+          { ref: 'a1', ...at(1) },
+          { ref: 'a0', ...at(2) },
+        ],
+      },
     ],
-    ['is neither without a code', { ...MATCHED, asks: 'matched' }, { outcome: 'ok', ref: 'p', name: undefined, upcoming: [] }],
-    ['is nothing below the level that it asks for', { ...MATCHED, asks: 'verified' }, { outcome: 'needsCode' }],
+    [
+      'is neither without a code',
+      { ...MATCHED, asks: 'matched' },
+      { outcome: 'ok', ref: 'p', name: undefined, upcoming: [] },
+    ],
+    [
+      'is nothing below the level that it asks for',
+      { ...MATCHED, asks: 'verified' },
+      { outcome: 'needsCode' },
+    ],
   ],
 );
 
@@ -165,7 +195,11 @@ cases(
     return [(await service.handlers.bookSlot(CALL)).outcome, ...sent].join(', ');
   },
   [
-    ['names the open appointments, which cannot be its result', { appointments: [{}, { id: 'B', status: 'cancelled' }] }, 'done, book A'],
+    [
+      'names the open appointments, which cannot be its result',
+      { appointments: [{}, { id: 'B', status: 'cancelled' }] },
+      'done, book A',
+    ],
     ['needs a code', MATCHED, 'needsCode'],
     ['is refused in a cancelled or past session', { isUnbookable: true }, 'refused'],
     ['is refused at a limit', AT_LIMIT, 'refused'],

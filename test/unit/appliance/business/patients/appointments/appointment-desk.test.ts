@@ -32,9 +32,15 @@ cases(
       {
         keys: { hash: String },
         links: { findFor: () => ({ adapter: { book: true, cancel: true, listSlots: true } }) },
-        slots: { findOffered: (ref: string) => JSON.parse(ref) as object, isBookable: async () => !isUnbookable },
+        slots: {
+          findOffered: (ref: string) => JSON.parse(ref) as object,
+          isBookable: async () => !isUnbookable,
+        },
         directory: {
-          latest: { find: async () => ({ ref: 'p', mergedRefs: [], patient: { isDeceased } }), listItems: async () => items },
+          latest: {
+            find: async () => ({ ref: 'p', mergedRefs: [], patient: { isDeceased } }),
+            listItems: async () => items,
+          },
         },
         outbox: {
           idOf: String,
@@ -48,7 +54,13 @@ cases(
     );
     const outcomes: string[] = [];
     for (const slot of again ? [SLOT, { ...SLOT, ...again }] : [SLOT]) {
-      const change = { callId: 'c', requestKey: 'k', patientRef: 'p', slotRef: JSON.stringify(slot), ...request };
+      const change = {
+        callId: 'c',
+        requestKey: 'k',
+        patientRef: 'p',
+        slotRef: JSON.stringify(slot),
+        ...request,
+      };
       outcomes.push((await desk.change(change as never, new Deadline(clock, 1000))).outcome);
     }
     const writes = sent.map(({ write: { kind, knownIds = [], replaces } }) =>
@@ -57,13 +69,29 @@ cases(
     return [...outcomes, ...writes].join(', ');
   },
   [
-    ['names the open appointments, which cannot be its result', { listed: [OLD, { ...OLD, id: 'gone', status: 'cancelled' }] }, 'done, book beside old'],
-    ['moves an open appointment', { listed: [OLD], request: { appointmentRef: 'a0' } }, 'done, book beside old for old'],
+    [
+      'names the open appointments, which cannot be its result',
+      { listed: [OLD, { ...OLD, id: 'gone', status: 'cancelled' }] },
+      'done, book beside old',
+    ],
+    [
+      'moves an open appointment',
+      { listed: [OLD], request: { appointmentRef: 'a0' } },
+      'done, book beside old for old',
+    ],
     ["does not move another patient's", { listed: [OLD], request: { appointmentRef: 'other' } }, 'outdated'],
     ['is refused in a cancelled or past session', { isUnbookable: true }, 'outdated'],
     ['is refused for a patient who has died', { isDeceased: true }, 'deceased'],
     ['is refused for a visit that the patient has', { listed: [{ ...OLD, startWallMs: 5000 }] }, 'duplicate'],
-    ['is sent once although the session has fewer places by then', { again: { placesLeft: 2 } }, 'done, done, book'],
-    ["does not get the outcome of another slot's", { again: { startWallMs: 6000 } }, 'done, done, book, book'],
+    [
+      'is sent once although the session has fewer places by then',
+      { again: { placesLeft: 2 } },
+      'done, done, book',
+    ],
+    [
+      "does not get the outcome of another slot's",
+      { again: { startWallMs: 6000 } },
+      'done, done, book, book',
+    ],
   ],
 );

@@ -27,7 +27,8 @@ cases(
       query: async (ask: () => unknown) => ask(),
       findOperation: () => undefined,
     };
-    const hasSlot = ({ department }: Slot): boolean => cancelled !== undefined && department?.code === cancelled;
+    const hasSlot = ({ department }: Slot): boolean =>
+      cancelled !== undefined && department?.code === cancelled;
     let reads = 0;
     const search = new SlotSearch(
       { clock: new FakeClock({ wallMs: hour * HOUR_MS }), log, timeZone: 'UTC' } as never,

@@ -52,9 +52,9 @@ async function run({ write: given = BOOK, hour = 7, booked, listed = [], earlier
     write: (send: (exchange: object) => unknown) => send({}),
     adapter: {
       book: async () => {
-steps.push('book');
-return { ...NEW, ...booked };
-},
+        steps.push('book');
+        return { ...NEW, ...booked };
+      },
       cancel: async () => steps.push('cancel'),
       confirm: async () => steps.push('confirm'),
     },
@@ -77,10 +77,12 @@ return { ...NEW, ...booked };
           table.emit('ended');
         },
       },
-      writer: { planAnswer: (answer: Event[]) => {
- events.push(...answer);
- return [];
-} },
+      writer: {
+        planAnswer: (answer: Event[]) => {
+          events.push(...answer);
+          return [];
+        },
+      },
       directory: {
         latest: { find: async () => ({}), listItems: async () => items },
         listItems: async () => ({ items }),
@@ -114,40 +116,86 @@ const FROM_FILE = { ...OLD, isOnlyInFile: true };
 
 cases('a write', listSteps, [
   ['tells the patient before it counts as done', {}, BOOKED],
-  ['tells the time that the HIS has assigned', { booked: at(11) }, 'book, SMS to 138: book 11, done, told done at 11'],
-  ['that cancels tells the time of the appointment', { write: CANCEL }, 'cancel, SMS to 138: cancel 15, done, told done'],
+  [
+    'tells the time that the HIS has assigned',
+    { booked: at(11) },
+    'book, SMS to 138: book 11, done, told done at 11',
+  ],
+  [
+    'that cancels tells the time of the appointment',
+    { write: CANCEL },
+    'cancel, SMS to 138: cancel 15, done, told done',
+  ],
   ['that completes a move is silent', { write: { ...CANCEL, isSilent: true } }, 'cancel, done, told done'],
   ['that moves books first', { write: MOVE }, `book, ${MOVED}`],
-  ['that moves cancels nothing if the HIS answers with the old appointment', { write: MOVE, booked: { id: 'old' } }, 'book, unknown, told unknown'],
+  [
+    'that moves cancels nothing if the HIS answers with the old appointment',
+    { write: MOVE, booked: { id: 'old' } },
+    'book, unknown, told unknown',
+  ],
   ['does not cancel what only a file has listed', { write: { ...CANCEL, appointment: FROM_FILE } }, REFUSED],
   ['does not move it', { write: { ...MOVE, replaces: FROM_FILE } }, REFUSED],
-  ['does not cancel it from the queue', { write: { ...CANCEL, appointment: FROM_FILE }, earlier: 'waiting' }, 'dead'],
-  ['confirms it', { write: { kind: 'confirm', appointment: FROM_FILE } }, 'confirm, SMS to 138: confirm 15, done, told done'],
+  [
+    'does not cancel it from the queue',
+    { write: { ...CANCEL, appointment: FROM_FILE }, earlier: 'waiting' },
+    'dead',
+  ],
+  [
+    'confirms it',
+    { write: { kind: 'confirm', appointment: FROM_FILE } },
+    'confirm, SMS to 138: confirm 15, done, told done',
+  ],
   ['does not book a visit twice', { listed: [NEW] }, REFUSED],
   ['books a cancelled visit again', { listed: [{ ...NEW, status: 'cancelled' }] }, BOOKED],
   ['books beside a visit at another time', { listed: [OLD] }, BOOKED],
-  ['moves to another doctor at the same time', { write: MOVE, listed: [{ ...OLD, ...at(10) }] }, `book, ${MOVED}`],
+  [
+    'moves to another doctor at the same time',
+    { write: MOVE, listed: [{ ...OLD, ...at(10) }] },
+    `book, ${MOVED}`,
+  ],
 ]);
 
 const UNDER_WAY = { write: { ...SESSION, replaces: OLD }, listed: [{ ...NEW, ...period(8, 12) }] };
 
-cases('a write with an unknown outcome', (given: Given, t) => listSteps({ earlier: 'unknown', ...given }, t), [
-  ['stays so while the HIS lists no effect', { listed: [OLD] }, 'told unknown'],
-  ['is done once it does', { listed: [NEW] }, 'SMS to 138: book 10, done, told done'],
-  ['tells the time that the HIS lists', { listed: [{ ...NEW, ...at(11) }] }, 'SMS to 138: book 11, done, told done at 11'],
-  ['is done even after its time', { listed: [NEW], hour: 10 }, 'SMS to 138: book 10, done, told done'],
-  ['completes a move before the new time', { write: MOVE, listed: [NEW], hour: 9.99 }, MOVED],
-  ['keeps the old appointment from the new time on', { write: MOVE, listed: [NEW], hour: 10 }, 'told unknown'],
-  ['completes a move into a session that can still be reached', { ...UNDER_WAY, hour: 11.49 }, MOVED.replace('10', '8')],
-  ["does not in the session's last half hour", { ...UNDER_WAY, hour: 11.5 }, 'told unknown'],
-  ['completes no move that was given up', { write: MOVE, listed: [NEW], earlier: 'discarded' }, 'told unknown'],
-]);
+cases(
+  'a write with an unknown outcome',
+  (given: Given, t) => listSteps({ earlier: 'unknown', ...given }, t),
+  [
+    ['stays so while the HIS lists no effect', { listed: [OLD] }, 'told unknown'],
+    ['is done once it does', { listed: [NEW] }, 'SMS to 138: book 10, done, told done'],
+    [
+      'tells the time that the HIS lists',
+      { listed: [{ ...NEW, ...at(11) }] },
+      'SMS to 138: book 11, done, told done at 11',
+    ],
+    ['is done even after its time', { listed: [NEW], hour: 10 }, 'SMS to 138: book 10, done, told done'],
+    ['completes a move before the new time', { write: MOVE, listed: [NEW], hour: 9.99 }, MOVED],
+    [
+      'keeps the old appointment from the new time on',
+      { write: MOVE, listed: [NEW], hour: 10 },
+      'told unknown',
+    ],
+    [
+      'completes a move into a session that can still be reached',
+      { ...UNDER_WAY, hour: 11.49 },
+      MOVED.replace('10', '8'),
+    ],
+    ["does not in the session's last half hour", { ...UNDER_WAY, hour: 11.5 }, 'told unknown'],
+    [
+      'completes no move that was given up',
+      { write: MOVE, listed: [NEW], earlier: 'discarded' },
+      'told unknown',
+    ],
+  ],
+);
 
 cases(
   'for later reminders, the index gets',
   async (given: Given, t) =>
     (await run(given, t)).events.flatMap(({ appointment: { bookedTime }, assignment }) => [
-      ...(assignment ? [`${hourOf(assignment.time)} in ${hourOf(assignment.session)} ${assignment.time.queueNumber}`] : []),
+      ...(assignment
+        ? [`${hourOf(assignment.time)} in ${hourOf(assignment.session)} ${assignment.time.queueNumber}`]
+        : []),
       ...(bookedTime ? [`told ${hourOf(bookedTime)}`] : []),
     ]),
   [
@@ -155,7 +203,15 @@ cases(
     ['that time also after an unknown outcome', { earlier: 'unknown', listed: [NEW] }, ['told 10']],
     ['no such time from a cancellation', { write: CANCEL }, []],
     ['no assignment for the whole session', { write: SESSION, booked: period(8, 12) }, ['told 8']],
-    ['an assigned start, with the number as written', { write: SESSION, booked: { ...period(9, 12), queueNumber: '第3号' } }, ['9 in 8 第3号', 'told 9']],
-    ['an assigned end', { write: SESSION, booked: { ...period(8, 9), queueNumber: '1' } }, ['8 in 8 1', 'told 8']],
+    [
+      'an assigned start, with the number as written',
+      { write: SESSION, booked: { ...period(9, 12), queueNumber: '第3号' } },
+      ['9 in 8 第3号', 'told 9'],
+    ],
+    [
+      'an assigned end',
+      { write: SESSION, booked: { ...period(8, 9), queueNumber: '1' } },
+      ['8 in 8 1', 'told 8'],
+    ],
   ],
 );

@@ -20,7 +20,15 @@ import { assert, assertRejects, spec, type TestContext } from '#test/support/spe
 const WANG = { name: '王芳', birthDate: '1980-05-17', phones: ['13800138000'] };
 const LI = { name: '李强', birthDate: '1975-02-03', phones: ['13900139000'] };
 
-const TABLES = ['his_patients', 'his_items', 'his_lookup', 'his_conflicts', 'his_polled', 'his_removals', 'audit_inbox'];
+const TABLES = [
+  'his_patients',
+  'his_items',
+  'his_lookup',
+  'his_conflicts',
+  'his_polled',
+  'his_removals',
+  'audit_inbox',
+];
 
 const adt = (id: string, values: object) => ({ kind: 'patient', patient: { id, ...values } }) as const;
 const result = (id: string, values: object): HisEvent => ({ ...adt(id, values), isSecondary: true });
@@ -52,7 +60,9 @@ async function open(t: TestContext, ...events: HisEvent[]) {
     apply,
     find,
     listAppointments: async (id: string) =>
-      (await reader.listItems((await reader.find(keys.patientRef(id)))!, 'appointment')).map(({ item }) => item),
+      (await reader.listItems((await reader.find(keys.patientRef(id)))!, 'appointment')).map(
+        ({ item }) => item,
+      ),
     survivorsOf: (...ids: string[]) => Promise.all(ids.map(async (id) => (await find(id))?.id)),
   };
 }
@@ -122,7 +132,10 @@ const FILE = { loadedBy: 'clerk' };
 const BOOKED = { id: 'V', status: 'booked', startWallMs: NOW_MS + 100_000_000 } as const;
 const visit = (patientId: string, values: object = {}) =>
   ({ kind: 'appointment', patientId, appointment: { ...BOOKED, ...values } }) as const;
-const siu = (values: object = {}): HisEvent => ({ ...visit('A', values), notice: { sender: 'his', isNew: true } });
+const siu = (values: object = {}): HisEvent => ({
+  ...visit('A', values),
+  notice: { sender: 'his', isNew: true },
+});
 
 type Step = readonly [HisEvent, Partial<IndexChange>?];
 
@@ -149,20 +162,34 @@ cases(
     ['is empty for the known values', [adt('A', WANG)], []],
     ['has a new number', [adt('A', { phones: LI.phones })], ['phone|A|王芳|13900139000']],
     ['has a new date of birth', [adt('A', { birthDate: LI.birthDate })], ['birthDate|A|王芳|1975-02-03']],
-    ['has a first ID number', [adt('A', { idNumber: '11010519491231002X' })], ['idNumber|A|王芳|11010519491231002X']],
-    ['has a replacement', [adt('A', { ...WANG, name: LI.name }), { verdict: 'replace' }], ['replace|A|王芳|李强']],
+    [
+      'has a first ID number',
+      [adt('A', { idNumber: '11010519491231002X' })],
+      ['idNumber|A|王芳|11010519491231002X'],
+    ],
+    [
+      'has a replacement',
+      [adt('A', { ...WANG, name: LI.name }), { verdict: 'replace' }],
+      ['replace|A|王芳|李强'],
+    ],
     ['has a merge', [merge('B', 'A')], ['merge|B|李强|A 王芳']],
     ['has the merge of an unknown ID', [merge('X', 'A')], ['merge|X||A 王芳']],
     ['has a merge into an unknown ID', [merge('B', 'X')], ['merge|B|李强|X']],
     ['is empty for a merge that has been made', [merge('M', 'A')], []],
-    ['has that merge if the record undoes it first', together(merge('M', 'B'), merge('M', 'A')), ['merge|M||B 李强', 'merge|M||A 王芳']],
+    [
+      'has that merge if the record undoes it first',
+      together(merge('M', 'B'), merge('M', 'A')),
+      ['merge|M||B 李强', 'merge|M||A 王芳'],
+    ],
   ],
 );
 
 spec("the approval of a file's record", (it) => {
   it('covers only the values that the approver saw, and all of them', async (t) => {
     const { apply } = await open(t, adt('A', WANG));
-    const approvedChanges = [{ kind: 'phone', patientId: 'A', name: WANG.name, value: '13900139000' }] as const;
+    const approvedChanges = [
+      { kind: 'phone', patientId: 'A', name: WANG.name, value: '13900139000' },
+    ] as const;
     for (const values of [{ phones: ['13700137000'] }, { phones: LI.phones, birthDate: LI.birthDate }])
       await assertRejects(apply(adt('A', values), { ...FILE, approvedChanges }), FileChangeError);
   });
@@ -196,7 +223,11 @@ cases(
     ['is carried over to an ID that only a booking has used', { before: [visit('N')] }, WANG.birthDate],
     ['is not by a file', { before: [visit('N')], isFile: true }, undefined],
     ['is not to a registered patient', { before: [adt('N', { name: LI.name })] }, undefined],
-    ['is not from a record that was merged before', { before: [visit('N'), adt('B', {}), merge('A', 'B')] }, undefined],
+    [
+      'is not from a record that was merged before',
+      { before: [visit('N'), adt('B', {}), merge('A', 'B')] },
+      undefined,
+    ],
   ],
 );
 
@@ -216,8 +247,22 @@ cases(
     ['if the file gives it another time', [[siu()], [siu({ startWallMs: NOW_MS }), FILE]], [true]],
     ['if the file revives it', [[siu({ status: 'cancelled' })], [siu(), FILE]], [true]],
     ['until the feed states it', [[siu(), FILE], [siu()]], [false]],
-    ['until the HIS lists it', [[siu(), FILE], [visit('A'), ASKED]], [false]],
-    ['also after a confirmation', [[siu(), FILE], [visit('A'), { isCurrent: true }]], [true]],
+    [
+      'until the HIS lists it',
+      [
+        [siu(), FILE],
+        [visit('A'), ASKED],
+      ],
+      [false],
+    ],
+    [
+      'also after a confirmation',
+      [
+        [siu(), FILE],
+        [visit('A'), { isCurrent: true }],
+      ],
+      [true],
+    ],
   ],
 );
 
@@ -226,14 +271,19 @@ cases(
   async ({ askedAfterMs, isOneWrite }: { askedAfterMs: number; isOneWrite?: true }, t) => {
     const { context, writer, listAppointments } = await open(t, adt('A', WANG));
     const rows = new Map<string, DraftRow>();
-    const cancellation = writer.plan({ events: [visit('A', { status: 'cancelled' })], isCurrent: true }, rows);
+    const cancellation = writer.plan(
+      { events: [visit('A', { status: 'cancelled' })], isCurrent: true },
+      rows,
+    );
     const list = { events: [visit('A')], isCurrent: true, askedWallMs: NOW_MS + askedAfterMs };
     const cancelled = rows.get(writer.itemRef(visit('A')))!.fields!;
     await context.store.port.execute([...cancellation, ...writer.plan(list, rows)], 1000);
     if (!isOneWrite) return (await listAppointments('A'))[0]?.status;
     // A later change of the same transaction sees the predicted row.
     const statusOf = (fields: string) => (JSON.parse(fields) as { status: string }).status;
-    return statusOf(rows.get(writer.itemRef(visit('A')))!.fields!) === statusOf(cancelled) ? 'cancelled' : 'booked';
+    return statusOf(rows.get(writer.itemRef(visit('A')))!.fields!) === statusOf(cancelled)
+      ? 'cancelled'
+      : 'booked';
   },
   [
     ['is booked if the list was asked for later', { askedAfterMs: 1 }, 'booked'],

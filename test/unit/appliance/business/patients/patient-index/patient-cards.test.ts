@@ -40,6 +40,14 @@ cases(
   ],
 );
 
-cases('an item on a card', (item: { id: string; title: string; marks?: object }) => referenced({ ref: 'r', item }), [
-  ["lacks the HIS's ID and a report's marks", { id: 'L1', title: 'CBC', marks: {} }, { ref: 'r', title: 'CBC' }],
-]);
+cases(
+  'an item on a card',
+  (item: { id: string; title: string; marks?: object }) => referenced({ ref: 'r', item }),
+  [
+    [
+      "lacks the HIS's ID and a report's marks",
+      { id: 'L1', title: 'CBC', marks: {} },
+      { ref: 'r', title: 'CBC' },
+    ],
+  ],
+);

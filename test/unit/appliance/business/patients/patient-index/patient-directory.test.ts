@@ -122,14 +122,18 @@ function openSite({ configs = [], isPollBehind, isQueueBehind, isDown, adapter }
       links: { all, findFor: () => asked },
       queue: { overdue: isQueueBehind ? ['queue'] : [] },
       writer: { planListEnd: (...values: unknown[]) => steps.push(values[4] ?? 'nothing') },
-      ingest: { submit: async ({ askedWallMs }: { askedWallMs?: number }) => steps.push(askedWallMs === clock.wallMs()) },
+      ingest: {
+        submit: async ({ askedWallMs }: { askedWallMs?: number }) =>
+          steps.push(askedWallMs === clock.wallMs()),
+      },
       reviews: {
         submitOrHold: async (_type: string, message: unknown) =>
           JSON.stringify(message).includes('doubted') ? 'name' : undefined,
       },
     } as never,
   );
-  for (const reader of [directory.replica, directory.latest]) Object.assign(reader, { listItems: async () => [] });
+  for (const reader of [directory.replica, directory.latest])
+    Object.assign(reader, { listItems: async () => [] });
   return { directory, steps, deadline: new Deadline(clock, 1000) };
 }
 
@@ -147,12 +151,20 @@ cases(
     ['not while another feed is down', { configs: [mapped('receivePatients')], isDown: true }, false],
     ['not while their poll is current', { configs: REPORT_POLL }, false],
     ['while it is behind', { configs: REPORT_POLL, isPollBehind: true }, true],
-    ['not while another poll is behind', { configs: [mapped('pollAppointments')], isPollBehind: true }, false],
+    [
+      'not while another poll is behind',
+      { configs: [mapped('pollAppointments')], isPollBehind: true },
+      false,
+    ],
   ],
 );
 
 const listing = (count: number, more: object = {}) => ({
-  listAppointments: async () => Object.assign(Array.from({ length: count }, () => ({})), more),
+  listAppointments: async () =>
+    Object.assign(
+      Array.from({ length: count }, () => ({})),
+      more,
+    ),
 });
 
 cases(

@@ -28,8 +28,16 @@ cases(
   [
     ['removes only that one', [{}, { call_id: 'other', party_hash: 'two' }], ['chosen']],
     ['spares an emergency', [{ is_emergency: 1 }], []],
-    ['spares a caller whose earlier call was one', [{}, { call_id: 'earlier', is_emergency: 1, opened_wall_ms: 1_699_999_990_000 }], []],
-    ['spares a caller who has called again', [{}, { call_id: 'later', opened_wall_ms: 1_700_000_000_000 }], []],
+    [
+      'spares a caller whose earlier call was one',
+      [{}, { call_id: 'earlier', is_emergency: 1, opened_wall_ms: 1_699_999_990_000 }],
+      [],
+    ],
+    [
+      'spares a caller who has called again',
+      [{}, { call_id: 'later', opened_wall_ms: 1_700_000_000_000 }],
+      [],
+    ],
     ["spares another department's", [{ department: 'icu' }], []],
   ],
 );

@@ -5,7 +5,11 @@ import { routes } from '#web-admin/features/patients/access/routes.js';
 import { openReportContext } from '../../../../appliance/business/patients/access/reports/report-context.js';
 
 const RULES = laboratoryRules();
-const RELEASES_NOTHING = { kinds: Object.fromEntries(Object.entries(RULES.kinds).map(([kind, rule]) => [kind, { ...rule, isReleased: false }])) };
+const RELEASES_NOTHING = {
+  kinds: Object.fromEntries(
+    Object.entries(RULES.kinds).map(([kind, rule]) => [kind, { ...rule, isReleased: false }]),
+  ),
+};
 const NO_APPROVAL = new Error('a second person was asked for');
 const identity = {
   get options(): never {
@@ -29,7 +33,11 @@ cases(
   },
   [
     ['takes one person if the address stays', {}, 'saved'],
-    ['takes two if patients are to be sent elsewhere', { publicUrl: 'https://other.example' }, 'needs an approval, version 1'],
+    [
+      'takes two if patients are to be sent elsewhere',
+      { publicUrl: 'https://other.example' },
+      'needs an approval, version 1',
+    ],
     ['takes two for a version that was not compared', { version: 2 }, 'needs an approval, version 1'],
     ['takes one to release nothing', { ...RELEASES_NOTHING, publicUrl: '' }, 'saved'],
   ],

@@ -19,7 +19,7 @@ cases(
   'what an agent sees of the visit that the HIS has assigned',
   async ([body, showsDetails]: readonly [object, boolean]) => {
     const context = { audit: () => true, business: async () => ({ outcome: 'unknown', assigned: ASSIGNED }) };
-    const { assigned = {} } = await routes['POST /api/calls/:callId/desk/patients/:patientRef/changes'].handle({
+    const result: unknown = await routes['POST /api/calls/:callId/desk/patients/:patientRef/changes'].handle({
       parts: { ...createContactParts(), context },
       context,
       callers: { get: async () => ({ call: CALL, card: { ref: 'p' }, method: 'birthDate', showsDetails }) },
@@ -28,7 +28,10 @@ cases(
       body,
       audit: () => true,
     } as never);
-    return Object.entries(assigned).flatMap(([name, value]) => (value === '' ? [] : name)).toSorted().join(' ');
+    return Object.entries((result as { assigned: Record<string, unknown> }).assigned)
+      .flatMap(([name, value]) => (value === '' ? [] : name))
+      .toSorted()
+      .join(' ');
   },
   [
     ['is everything for a caller who may hear the clinic', [MOVE, true], ALL],

@@ -18,7 +18,10 @@ cases(
       steps.push(`${params.action} ${params.version}`);
       return { patientRefs: ['p'] };
     };
-    const cache = { nameOf: String, findAccount: (id: string) => ACCOUNTS.find(({ accountId }) => accountId === id) };
+    const cache = {
+      nameOf: String,
+      findAccount: (id: string) => ACCOUNTS.find(({ accountId }) => accountId === id),
+    };
     const input = {
       context: { business },
       identity: { options: { cache }, audit: () => true },
@@ -27,9 +30,11 @@ cases(
       body: { version },
       audit: (action: string) => steps.push(action),
     } as never;
-    const shown = await reviewRoutes['GET /api/his/file-changes'].handle(input);
-    const code = await findErrorCode(() => reviewRoutes['POST /api/his/file-changes/:id/approve'].handle(input));
-    return [shown.length > 0 ? 'shown' : 'hidden', ...steps, code].filter(Boolean).join(', ');
+    const shown: unknown = await reviewRoutes['GET /api/his/file-changes'].handle(input);
+    const code = await findErrorCode(() =>
+      reviewRoutes['POST /api/his/file-changes/:id/approve'].handle(input),
+    );
+    return [(shown as object[]).length > 0 ? 'shown' : 'hidden', ...steps, code].filter(Boolean).join(', ');
   },
   [
     ['is for a second person', {}, 'shown, hisFileChangesViewed, approve v1, hisFileChangeApproved'],

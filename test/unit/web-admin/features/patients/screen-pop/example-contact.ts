@@ -2,7 +2,14 @@
 import { FakeClock } from '#cluster/base/clock.js';
 
 export const AGENT = { accountId: 'li', name: 'li', roles: ['agent'], departments: [] };
-export const CALL = { account: AGENT, callId: 'c', number: '138', openedWallMs: 0, isAnswered: true, isFromPatient: true };
+export const CALL = {
+  account: AGENT,
+  callId: 'c',
+  number: '138',
+  openedWallMs: 0,
+  isAnswered: true,
+  isFromPatient: true,
+};
 
 export function createContactParts() {
   return {

@@ -19,8 +19,15 @@ function open({ request, hasStandingGrant, isVerified, isSearched, unreviewed = 
   const base = createContactParts();
   const untilWallMs = base.clock.wallMs() + 1000;
   const steps: string[] = [];
-  const own = { requestedBy: 'li', details: { patient: 'p' }, decidedWallMs: null, expiresWallMs: untilWallMs };
-  const approvals: object[] = request ? [{ ...own, kind: 'patientRecord', approvalId: 'asked', state: request }] : [];
+  const own = {
+    requestedBy: 'li',
+    details: { patient: 'p' },
+    decidedWallMs: null,
+    expiresWallMs: untilWallMs,
+  };
+  const approvals: object[] = request
+    ? [{ ...own, kind: 'patientRecord', approvalId: 'asked', state: request }]
+    : [];
   const earlier = Array.from({ length: unreviewed }, (_, index) => ({
     json: JSON.stringify({ ...own, kind: 'patientRecordBreakGlass', approvalId: String(index) }),
   }));
@@ -40,9 +47,22 @@ function open({ request, hasStandingGrant, isVerified, isSearched, unreviewed = 
       cache: { approvals, findAccount: () => AGENT, nameOf: String, merge: () => true },
     },
   };
-  const grant = { grant_id: 'standing', role: 'agent', access: 'recordByCode', revoked_wall_ms: null, expires_wall_ms: untilWallMs };
+  const grant = {
+    grant_id: 'standing',
+    role: 'agent',
+    access: 'recordByCode',
+    revoked_wall_ms: null,
+    expires_wall_ms: untilWallMs,
+  };
   const seals = { listKnown: () => (hasStandingGrant ? [grant] : []), readWithHistory: async () => earlier };
-  const parts = { ...base, context, identity, seals, vaults: { all: [] }, credentials: async () => ({ ca: '' }) };
+  const parts = {
+    ...base,
+    context,
+    identity,
+    seals,
+    vaults: { all: [] },
+    credentials: async () => ({ ca: '' }),
+  };
   const patients = { get: async () => ({ call: { ...CALL, isCallerOnLine: true }, card, isSearched }) };
   const params = { callId: 'c', patientRef: 'p', reportRef: 'r' };
   const audit = (action: string) => steps.push(action);
@@ -64,8 +84,16 @@ cases(
     ['needs more than a request', { request: 'pending' }, REFUSED.replace(',', ' asked,')],
     ['names an approved request', { request: 'approved' }, 'patientReportOpened done asked'],
     ['names a standing grant', { hasStandingGrant: true }, 'patientReportOpened done standing'],
-    ['prefers the request', { request: 'approved', hasStandingGrant: true }, 'patientReportOpened done asked'],
-    ['needs a standing grant that covers this caller', { hasStandingGrant: true, isVerified: false }, REFUSED],
+    [
+      'prefers the request',
+      { request: 'approved', hasStandingGrant: true },
+      'patientReportOpened done asked',
+    ],
+    [
+      'needs a standing grant that covers this caller',
+      { hasStandingGrant: true, isVerified: false },
+      REFUSED,
+    ],
   ],
 );
 
@@ -88,7 +116,15 @@ cases(
     ['breaks glass at once', { breakGlass: true, unreviewed: 2 }, BROKEN],
     ['breaks glass while a request waits', { breakGlass: true, request: 'pending' }, BROKEN],
     ['breaks none under a grant', { breakGlass: true, request: 'approved' }, ''],
-    ['breaks none after three without a review', { breakGlass: true, unreviewed: 3 }, 'breakGlassUsed refused, PANEL_BREAK_GLASS_LIMIT'],
-    ['breaks none for a patient who was only searched', { breakGlass: true, isSearched: true }, 'patientDenied refused, PATIENT_ONLY_SEARCHED'],
+    [
+      'breaks none after three without a review',
+      { breakGlass: true, unreviewed: 3 },
+      'breakGlassUsed refused, PANEL_BREAK_GLASS_LIMIT',
+    ],
+    [
+      'breaks none for a patient who was only searched',
+      { breakGlass: true, isSearched: true },
+      'patientDenied refused, PATIENT_ONLY_SEARCHED',
+    ],
   ],
 );

@@ -7,7 +7,12 @@ import { createTestCa } from '#test/support/pki/test-credentials.js';
 const issue = createTestCa();
 const [PANEL, RECORDER] = [issue('admin.a'), issue('recorder.a')];
 
-const opened = (approvalId: string, requestedBy = 'li') => ({ kind: 'patientRecordBreakGlass', approvalId, requestedBy, details: {} });
+const opened = (approvalId: string, requestedBy = 'li') => ({
+  kind: 'patientRecordBreakGlass',
+  approvalId,
+  requestedBy,
+  details: {},
+});
 const played = (grantId: string) => ({ grantId, requesterId: 'li' });
 const asked = (grantId: string, details: object) => ({
   kind: 'breakGlass',
@@ -16,7 +21,13 @@ const asked = (grantId: string, details: object) => ({
 
 function review(grantId: string, signer = PANEL, signedId = grantId) {
   const details = signValue(signer, PURPOSE, { approvalId: `review-${signedId}`, decidedBy: 'wang' });
-  return { kind: 'breakGlassReview', approvalId: `review-${grantId}`, revision: 1, decidedBy: 'wang', details };
+  return {
+    kind: 'breakGlassReview',
+    approvalId: `review-${grantId}`,
+    revision: 1,
+    decidedBy: 'wang',
+    details,
+  };
 }
 
 interface Given {
@@ -51,8 +62,16 @@ cases(
     ['leave out a reviewed one', { cached: [opened('g'), opened('h'), review('g')] }, ['h']],
     ['leave out one with an old review', { cached: [opened('g')], stored: [review('g')] }, []],
     ['include one whose review no panel has signed', { cached: [opened('g'), review('g', RECORDER)] }, ['g']],
-    ["include one with a copy of another's review", { cached: [opened('g'), review('g', PANEL, 'h')] }, ['g']],
-    ['include a reviewed one that a vault still counts', { cached: [review('g')], vaults: [{ unreviewedBreakGlass: [played('g')] }] }, ['g']],
+    [
+      "include one with a copy of another's review",
+      { cached: [opened('g'), review('g', PANEL, 'h')] },
+      ['g'],
+    ],
+    [
+      'include a reviewed one that a vault still counts',
+      { cached: [review('g')], vaults: [{ unreviewedBreakGlass: [played('g')] }] },
+      ['g'],
+    ],
   ],
 );
 
@@ -70,11 +89,27 @@ cases(
   [
     ['is allowed after two', { cached: TWO }, undefined],
     ['is refused after three', { cached: [...TWO, opened('3')] }, LIMIT],
-    ['counts recordings and records together', { cached: TWO, vaults: [{ breakGlass: [played('3')] }] }, LIMIT],
+    [
+      'counts recordings and records together',
+      { cached: TWO, vaults: [{ breakGlass: [played('3')] }] },
+      LIMIT,
+    ],
     ["does not count another person's", { cached: [...TWO, opened('3', 'wang')] }, undefined],
     ['is allowed again after a review', { cached: [...TWO, opened('3'), review('1')] }, undefined],
-    ["has the lowest of the vaults' limits", { cached: TWO, vaults: [{ breakGlassLimit: 5 }, { breakGlassLimit: 2 }] }, LIMIT],
-    ['has a higher limit if the vaults do', { cached: [...TWO, opened('3')], vaults: [{ breakGlassLimit: 4 }, undefined] }, undefined],
-    ['has the usual limit while they are down', { cached: [...TWO, opened('3')], vaults: [undefined] }, LIMIT],
+    [
+      "has the lowest of the vaults' limits",
+      { cached: TWO, vaults: [{ breakGlassLimit: 5 }, { breakGlassLimit: 2 }] },
+      LIMIT,
+    ],
+    [
+      'has a higher limit if the vaults do',
+      { cached: [...TWO, opened('3')], vaults: [{ breakGlassLimit: 4 }, undefined] },
+      undefined,
+    ],
+    [
+      'has the usual limit while they are down',
+      { cached: [...TWO, opened('3')], vaults: [undefined] },
+      LIMIT,
+    ],
   ],
 );

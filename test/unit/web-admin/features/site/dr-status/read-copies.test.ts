@@ -8,9 +8,17 @@ cases(
   async (rows: readonly Row[], t) => {
     const port = await openTables(t, ['config_versions']);
     const version = { kind: 'routing', version: 3, created_by: 'li' };
-    await putRows(port, 'config_versions', version, ...rows.map((row, index) => ({ ...version, version: 5, sha256: String(index), ...row })));
+    await putRows(
+      port,
+      'config_versions',
+      version,
+      ...rows.map((row, index) => ({ ...version, version: 5, sha256: String(index), ...row })),
+    );
     const member = { nodeId: 'a', raftId: 'a', state: 'leader', leaderId: 'a', voterIds: ['a'] };
-    const [copy] = await readCopies({ commands: { ask: async () => [member] }, replicaOf: () => ({ port }) } as never);
+    const [copy] = await readCopies({
+      commands: { ask: async () => [member] },
+      replicaOf: () => ({ port }),
+    } as never);
     return copy?.configChanges;
   },
   [

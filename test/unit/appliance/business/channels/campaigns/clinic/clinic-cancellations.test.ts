@@ -8,7 +8,10 @@ cases(
   'a cancelled session withholds a slot, and marks an appointment',
   async ({ session, visit }: { session?: object; visit: object }) => {
     const campaigns = { listCancelledSessions: async () => [{ ...SESSION, ...session }] };
-    const cancellations = new ClinicCancellations({ campaigns, nowWallMs: () => 0 } as never, () => undefined);
+    const cancellations = new ClinicCancellations(
+      { campaigns, nowWallMs: () => 0 } as never,
+      () => undefined,
+    );
     const { hasSlot, hasAppointment } = await cancellations.readCancelled();
     return [hasSlot({ ...VISIT, ...visit }), hasAppointment({ ...VISIT, ...visit })];
   },
@@ -17,6 +20,10 @@ cases(
     ["not with a namesake's", { visit: { doctorId: '8' } }, [false, false]],
     ['only the slot with just the name', { visit: {} }, [true, false]],
     ['neither without a doctor', { visit: { doctor: '' } }, [false, false]],
-    ['neither if the session has no name either', { session: { doctor: '' }, visit: { doctor: '' } }, [false, false]],
+    [
+      'neither if the session has no name either',
+      { session: { doctor: '' }, visit: { doctor: '' } },
+      [false, false],
+    ],
   ],
 );

@@ -8,7 +8,12 @@ const VISIT = { department: { code: 'C', name: '' }, doctor: 'Chen' };
 cases(
   'a cancelled afternoon includes',
   ([start, end = start, isPeriod = true]: readonly [number, number?, boolean?]) =>
-    matchSession(AFTERNOON as never, { ...VISIT, startWallMs: start * HOUR_MS, endWallMs: end * HOUR_MS, isPeriod }),
+    matchSession(AFTERNOON as never, {
+      ...VISIT,
+      startWallMs: start * HOUR_MS,
+      endWallMs: end * HOUR_MS,
+      isPeriod,
+    }),
   [
     ['an appointment at noon', [12], 'yes'],
     ['none before it', [11.9], 'no'],

@@ -13,7 +13,17 @@ import { cases } from '#test/support/cases.js';
 import type { TestContext } from '#test/support/spec.js';
 import { readLines } from '#test/support/store/test-tables.js';
 
-const TABLES = ['his_patients', 'his_items', 'his_lookup', 'his_polled', 'his_cursors', 'his_messages', 'his_reviews', 'his_removals', 'audit_inbox'];
+const TABLES = [
+  'his_patients',
+  'his_items',
+  'his_lookup',
+  'his_polled',
+  'his_cursors',
+  'his_messages',
+  'his_reviews',
+  'his_removals',
+  'audit_inbox',
+];
 const MIDNIGHT_MS = Date.UTC(2027, 0, 1);
 const PATIENT = { id: 'P', name: '王芳', phones: ['13800138000'] };
 const VISIT = { id: 'A', status: 'booked', startWallMs: MIDNIGHT_MS + 10 * HOUR_MS };
@@ -36,7 +46,11 @@ async function poll(name: 'pollAppointments' | 'pollEncounters', rounds: readonl
   const tables = await openTableContext(t, TABLES);
   const { store, dataKey } = tables;
   const time = { wallMs: MIDNIGHT_MS };
-  const context = { ...tables, timeZone: 'UTC', clock: { wallMs: () => time.wallMs, sleep: async () => true } } as never;
+  const context = {
+    ...tables,
+    timeZone: 'UTC',
+    clock: { wallMs: () => time.wallMs, sleep: async () => true },
+  } as never;
   const keys = new IndexKeys(() => ({ indexKey: 'key', numberPlan: exampleRouting.numberPlan }));
   const writer = new IndexWriter(context, keys, () => []);
   const latest = new IndexReader((statement) => store.read(statement), dataKey);
@@ -57,10 +71,17 @@ async function poll(name: 'pollAppointments' | 'pollEncounters', rounds: readonl
   for (const [index, round] of rounds.entries()) {
     const { rows = [{}], patient = PATIENT, lookup, generation = 'first', decision } = round;
     time.wallMs += HOUR_MS;
-    if (decision) await store.write([['UPDATE his_polled SET decision = ? WHERE hold_kind IS NOT NULL', decision]]);
+    if (decision)
+      await store.write([['UPDATE his_polled SET decision = ? WHERE hold_kind IS NOT NULL', decision]]);
     const listed = rows.map((row) => {
-      const item = name === 'pollAppointments' ? { kind: 'appointment', appointment: { ...VISIT, ...row } } : { kind: 'encounter', encounter: row };
-      const events = [{ kind: 'patient', patient }, { ...item, patientId: 'P' }];
+      const item =
+        name === 'pollAppointments'
+          ? { kind: 'appointment', appointment: { ...VISIT, ...row } }
+          : { kind: 'encounter', encounter: row };
+      const events = [
+        { kind: 'patient', patient },
+        { ...item, patientId: 'P' },
+      ];
       return { describe: () => JSON.stringify(events), read: () => events };
     });
     const source = Object.assign(memory, {
@@ -71,7 +92,11 @@ async function poll(name: 'pollAppointments' | 'pollEncounters', rounds: readonl
       findPatients: async () => (lookup === null ? undefined : [lookup ?? []].flat()),
     });
     const feed = { name, link, lease, generation, isFirst: index === 0, startWallMs: MIDNIGHT_MS + HOUR_MS };
-    isComplete = await new PollRound(context, parts as never, feed as never, source as never).run(['2027-01-01'], true, round.recentCount ?? 0);
+    isComplete = await new PollRound(context, parts as never, feed as never, source as never).run(
+      ['2027-01-01'],
+      true,
+      round.recentCount ?? 0,
+    );
   }
   return { isComplete, latest, port: store.port, indexed: await latest.find(keys.patientRef('P')) };
 }
@@ -95,18 +120,38 @@ cases(
     ['is cancelled at once if few are', [{}, { ...CANCELS, recentCount: 18 }], 'cancelled'],
     ['waits for a person in a mass change', [{}, IN_MASS], 'booked, held as cancelled'],
     ['still waits in the next round', [{}, IN_MASS, CANCELS], 'booked, held as cancelled'],
-    ['still waits if its row changes again', [{}, IN_MASS, { rows: [{ ...CANCELLED, location: '1' }] }], 'booked, held as cancelled'],
+    [
+      'still waits if its row changes again',
+      [{}, IN_MASS, { rows: [{ ...CANCELLED, location: '1' }] }],
+      'booked, held as cancelled',
+    ],
     ['changes once that person accepts it', [{}, IN_MASS, { ...IN_MASS, decision: 'apply' }], 'cancelled'],
-    ['stays if that person ignores it', [{}, IN_MASS, { ...CANCELS, decision: 'dismiss' }], 'booked, held as cancelled'],
+    [
+      'stays if that person ignores it',
+      [{}, IN_MASS, { ...CANCELS, decision: 'dismiss' }],
+      'booked, held as cancelled',
+    ],
     ['is no longer held once the HIS has it back', [{}, IN_MASS, {}], 'booked'],
     ['is not held if it is new', [{ recentCount: 999 }], 'booked'],
     ['stays if it is listed twice', [{}, { rows: [{}, CANCELLED] }], 'booked'],
     ['stays if it is listed in two new versions', [{}, { rows: [CANCELLED, { location: '1' }] }], 'booked'],
     ['stays while the HIS is down', [{}, { isDown: true }, { isDown: true }], 'booked'],
-    ['is held, not cancelled, if the list is empty twice', [{}, { rows: [] }, { rows: [] }], 'booked, held as missing'],
-    ['tells no patient of what another mapping has changed', [{}, { rows: [{ location: '1' }], generation: 'second' }], 'booked, baseline'],
+    [
+      'is held, not cancelled, if the list is empty twice',
+      [{}, { rows: [] }, { rows: [] }],
+      'booked, held as missing',
+    ],
+    [
+      'tells no patient of what another mapping has changed',
+      [{}, { rows: [{ location: '1' }], generation: 'second' }],
+      'booked, baseline',
+    ],
     ['tells of any other change', [{}, { rows: [{ location: '1' }] }], 'booked'],
-    ['goes to the review list under another name', [{}, { ...CANCELS, patient: { ...PATIENT, name: '李强' } }], 'booked, review of name'],
+    [
+      'goes to the review list under another name',
+      [{}, { ...CANCELS, patient: { ...PATIENT, name: '李强' } }],
+      'booked, review of name',
+    ],
   ],
 );
 
@@ -118,15 +163,25 @@ cases(
   "the number that a polled appointment's reminder would go to",
   async (rounds: readonly Round[], t) => {
     const { indexed, isComplete } = await poll('pollAppointments', rounds, t);
-    return isComplete ? (indexed?.patient.phones?.join() ?? 'none') : `later, ${indexed?.patient.id ?? 'not indexed'}`;
+    return isComplete
+      ? (indexed?.patient.phones?.join() ?? 'none')
+      : `later, ${indexed?.patient.id ?? 'not indexed'}`;
   },
   [
     ["is the row's for a new patient", [{ lookup: MOVED_HOUSE }], '13800138000'],
     ['is looked up if the row has none', [REGISTERED], '13800138000'],
     ['is waited for if that fails', [{ ...NAMELESS, lookup: null }], 'later, not indexed'],
     ['is not looked up for a cancelled appointment', [{ ...NAMELESS, ...CANCELS, lookup: PATIENT }], 'none'],
-    ["is not changed by a row once it is from the patient's own record", [REGISTERED, { patient: MOVED_HOUSE }], '13800138000'],
-    ["is changed by the patient's own record", [REGISTERED, { patient: MOVED_HOUSE, lookup: MOVED_HOUSE }], '13900139000'],
+    [
+      "is not changed by a row once it is from the patient's own record",
+      [REGISTERED, { patient: MOVED_HOUSE }],
+      '13800138000',
+    ],
+    [
+      "is changed by the patient's own record",
+      [REGISTERED, { patient: MOVED_HOUSE, lookup: MOVED_HOUSE }],
+      '13900139000',
+    ],
   ],
 );
 

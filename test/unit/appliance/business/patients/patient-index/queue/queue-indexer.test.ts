@@ -14,16 +14,29 @@ cases(
     const context = await openTableContext(t, ['his_queue', 'his_queue_cursors', 'his_reviews']);
     const { store, dataKey, attempts } = context;
     const rows = POSITIONS.map((position) => {
-      const message = { digest: String(position), interfaceId: 'his', type: 'ADT^A08', text: '', events: [], receivedWallMs: 1 };
+      const message = {
+        digest: String(position),
+        interfaceId: 'his',
+        type: 'ADT^A08',
+        text: '',
+        events: [],
+        receivedWallMs: 1,
+      };
       return { position, sealed: encryptMessage(dataKey, position, JSON.stringify(message)) };
     });
     await putRows(store.port, 'his_queue', ...rows);
     for (const position of diedAt)
-      await attempts.run([`hl7Queue ${position}`], () => Promise.reject(new Error('died'))).catch(() => undefined);
+      await attempts
+        .run([`hl7Queue ${position}`], () => Promise.reject(new Error('died')))
+        .catch(() => undefined);
     const pages: string[] = [];
     const plan = async (entries: readonly { position: number; obstacle?: string }[]) => {
       pages.push(entries.map(({ position }) => position).join(' '));
-      return entries.map((submission) => ({ submission, statements: [], result: submission.obstacle ? 'failed' : 'stored' }));
+      return entries.map((submission) => ({
+        submission,
+        statements: [],
+        result: submission.obstacle ? 'failed' : 'stored',
+      }));
     };
     const parts = {
       ingest: { plan, tally: () => true },

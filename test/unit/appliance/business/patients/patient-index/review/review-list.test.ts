@@ -46,8 +46,17 @@ async function open({ held, contradicts }: Given, t: TestContext) {
     messages: { planInsert: () => ['SELECT 1'] },
     configs: { readAtLeader: async () => true },
   } as never);
-  const entry = { id: 'h', interfaceId: 'his', type: 'ADT^A08', problem: '', wallMs: 1, content: { text: '' } };
-  await context.store.write([list.table.planPut({ ...entry, reason: 'fileChange', source: SOURCE, ...held })]);
+  const entry = {
+    id: 'h',
+    interfaceId: 'his',
+    type: 'ADT^A08',
+    problem: '',
+    wallMs: 1,
+    content: { text: '' },
+  };
+  await context.store.write([
+    list.table.planPut({ ...entry, reason: 'fileChange', source: SOURCE, ...held }),
+  ]);
   return { list, stored };
 }
 
@@ -56,14 +65,24 @@ cases(
   async (given: Given, t) => {
     const { list, stored } = await open(given, t);
     const [listed] = (await list.handlers.fileChanges({})).records;
-    const decision = { id: 'h', action: given.action ?? 'approve', version: given.version ?? listed?.version };
+    const decision = {
+      id: 'h',
+      action: given.action ?? 'approve',
+      version: given.version ?? listed?.version,
+    };
     const isRefused = await Promise.resolve(list.handlers.resolveReview(decision as never)).then(
       () => false,
       (error: unknown) => (error as { code: string }).code === 'HIS_STILL_REFUSED' || String(error),
     );
     if (stored.length > 0) return stored.join();
     const { reason, source } = await list.table.get('h');
-    return [isRefused === true ? 'refused' : isRefused || 'kept', reason, (source as { verdict?: string }).verdict].join(' ').trim();
+    return [
+      isRefused === true ? 'refused' : isRefused || 'kept',
+      reason,
+      (source as { verdict?: string }).verdict,
+    ]
+      .join(' ')
+      .trim();
   },
   [
     ['stores it with the approval', {}, 'stored as it is'],
@@ -82,17 +101,27 @@ cases(
     ],
     [
       'applies that verdict with the approval',
-      { held: { content: CONTRADICTED.content, source: { ...SOURCE, verdict: 'replace' } }, contradicts: CARD },
+      {
+        held: { content: CONTRADICTED.content, source: { ...SOURCE, verdict: 'replace' } },
+        contradicts: CARD,
+      },
       'stored replace',
     ],
     [
       'does not apply it to a card that has changed since',
-      { held: { content: CONTRADICTED.content, source: { ...SOURCE, verdict: 'replace' } }, contradicts: { ...CARD, name: 'Li' } },
+      {
+        held: { content: CONTRADICTED.content, source: { ...SOURCE, verdict: 'replace' } },
+        contradicts: { ...CARD, name: 'Li' },
+      },
       'refused name replace',
     ],
     [
       'does not apply it after a refusal for another reason',
-      { held: { ...CONTRADICTED, source: { events: EVENTS, verdict: 'replace' } }, contradicts: CARD, action: 'replay' },
+      {
+        held: { ...CONTRADICTED, source: { events: EVENTS, verdict: 'replace' } },
+        contradicts: CARD,
+        action: 'replay',
+      },
       'refused name replace',
     ],
   ],
