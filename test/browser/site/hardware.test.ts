@@ -5,6 +5,7 @@ import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { HEALTHY, ON_MAINS } from '#test/support/hardware/example-hardware.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
+import { openEmptyStore } from '#test/support/store/test-tables.js';
 
 const MACHINE: MachineView = {
   version: '1.2.0',
@@ -23,7 +24,8 @@ const MACHINE: MachineView = {
 
 spec('the Hardware page', { deadlineMs: 120_000 }, (it) => {
   it('shows a power failure and a failing disk, and asks a second person for a new UPS', async (t) => {
-    const pages = await PagesBrowser.open({ roles: ['operations'], width: 1366, height: 900 });
+    const database = await openEmptyStore(t);
+    const pages = await PagesBrowser.open({ roles: ['operations'], database, width: 1366, height: 900 });
     t.defer(() => pages.close());
     const { page, panel } = pages;
     panel.answers.set('hardwareStatus', {

@@ -4,6 +4,7 @@ import { approvePending } from '#test/support/panel/approve-pending.js';
 import { EXAMPLE_NETWORK } from '#test/support/panel/example-network.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
+import { openEmptyStore } from '#test/support/store/test-tables.js';
 
 const SHOTS = `${projectRoot}/artefacts/panel-shots`;
 
@@ -12,7 +13,8 @@ spec('the Network page', (it) => {
     'keeps a requested change across a reload, applies it and confirms it',
     { deadlineMs: 200_000 },
     async (t) => {
-      const pages = await PagesBrowser.open({ roles: ['operations'], height: 1000 });
+      const database = await openEmptyStore(t);
+      const pages = await PagesBrowser.open({ roles: ['operations'], database, height: 1000 });
       t.defer(() => pages.close());
       const { page, panel } = pages;
       const sent = (name: string) => panel.commands.find(({ method }) => method === name)?.params;

@@ -2,14 +2,18 @@
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { assert, spec } from '#test/support/spec.js';
+import { openEmptyStore } from '#test/support/store/test-tables.js';
 
 spec('syslog, SNMP and the end of support in the browser', { deadlineMs: 120_000 }, (it) => {
   it("shows Debian's date, explains a wrong server, and asks a second person for SNMP", async (t) => {
-    const pages = await PagesBrowser.open({ roles: ['operations'], width: 1366, height: 900 });
+    const database = await openEmptyStore(t);
+    const pages = await PagesBrowser.open({ roles: ['operations'], database, width: 1366, height: 900 });
     t.defer(() => pages.close());
     const { page, panel } = pages;
     const syslog = { host: 'logs.example', port: 6514, caCertificate: '' };
-    panel.answers.set('readSettings', { isManaged: true, shown: { syslog }, revisions: {}, waiting: [] });
+    const revisions = { syslog: 'first', snmp: 'second' };
+    panel.answers.set('readSettings', { isManaged: true, shown: { syslog }, revisions, waiting: [] });
+    panel.answers.set('settingRevision', ({ name }: { name: keyof typeof revisions }) => revisions[name]);
     panel.answers.set('monitoringStatus', { isSnmpInstalled: true });
     panel.answers.set('inspectHost', {
       versions: { debian: '12.13', node: 'v24.16.0', wardline: '1.3.0' },

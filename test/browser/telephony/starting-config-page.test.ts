@@ -87,8 +87,7 @@ spec('the emergency key in the panel', { deadlineMs: 120_000 }, (it, before) => 
 
   it('points out an unchecked recording, and asks before a new one replaces the emergency key', async () => {
     const { page } = pages;
-    await pages.goTo('overview');
-    await page.getByRole('link', { name: '可能未播报急症键' }).click();
+    await pages.goTo('prompts');
     const warning = page.getByText('emergencyKey（中文）可能未播报急症键');
     await warning.waitFor();
     const row = page.getByRole('row', { name: 'emergencyKey' });

@@ -1,5 +1,5 @@
 /** A few of the store's tables in memory, for the unit tests of a rule that is written in SQL. */
-import { MIGRATIONS } from '#cluster/store/migrations.js';
+import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';
 import type { Row, SqlValue, StorePort } from '#cluster/store/store-port.js';
 import type { TestContext } from '../spec.js';
 import { query, run } from './sample-rows.js';
@@ -27,6 +27,13 @@ export async function openTables(t: TestContext, tables: readonly string[]): Pro
       return port.query(...request);
     },
   };
+}
+
+/** Returns the store of a new site, in memory. */
+export async function openEmptyStore(t: TestContext): Promise<StorePort> {
+  const port = openMemoryStore(t);
+  await applyMigrations(port, { nowWallMs: 0, deadlineMs: 5000 });
+  return port;
 }
 
 /** Adds or replaces rows. A required column that a row leaves out is empty or 0. */

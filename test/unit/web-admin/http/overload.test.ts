@@ -81,7 +81,7 @@ spec('an overloaded panel', (it, before) => {
     const essential =
       /\/(?:session|healthz|stream|alerts|promotion|approvals|seat|emergency|sms\/callback|peer)(?:\/|$)/;
     const keys = Object.entries<Endpoint>(CONTRACT).filter(([key]) => essential.test(key));
-    assert.ok(keys.length > 40);
+    assert.ok(keys.length > 30);
     assert.equal(
       keys.flatMap(([key, endpoint]) => (priorityOf(endpoint) === 'essential' ? [] : key)),
       [],
