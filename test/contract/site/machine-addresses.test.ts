@@ -41,7 +41,8 @@ const MOVES: readonly (readonly [Partial<AddressRequest>, string])[] = [
 
 async function openMachine(t: TestContext) {
   skipWithoutNamespaces(t);
-  const [own, lan] = [`wl-${randomUUID()}`, `wl-${randomUUID()}`];
+  // With the lab's prefix, a site that starts meanwhile would delete them as leftovers.
+  const [own, lan] = [`machine-${randomUUID()}`, `lan-${randomUUID()}`];
   for (const name of [own, lan]) {
     await run(['ip', 'netns', 'add', name], { clock });
     t.defer(() => run(['ip', 'netns', 'delete', name], { clock }));
