@@ -47,7 +47,7 @@ spec('selected tests', { deadlineMs: 90_000 }, (it, before) => {
     await once(run.child, 'close');
     assert.is(run.child.exitCode, 0, run.output);
     assert.match(run.output, 'Running 2 of');
-    assert.equal(readdirSync(`${folder}/artefacts`), ['test-logs']);
+    assert.equal(readdirSync(`${folder}/artefacts`), ['test-costs.json', 'test-logs']);
   });
 
   it('run again in watch mode whenever an editor replaces a file that they import', async (t) => {
