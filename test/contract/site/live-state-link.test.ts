@@ -31,7 +31,7 @@ const calls = parseExampleCalls(site);
 const password = makeLiveStatePassword(calls.telephony);
 const { redisOwn, redisPartner, redisLink } = site.ports;
 const NODE_A = '10.77.0.1';
-const space = `wl-live${String(systemRng().integer(0, 999_999))}`;
+const space = `live${String(systemRng().integer(0, 999_999))}`;
 
 let folder: string;
 const nodeOf = (id: string) => parseNode({ version: 1, nodeId: id, paths: pathsOf(id) });

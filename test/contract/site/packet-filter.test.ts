@@ -35,7 +35,7 @@ const DR = '10.78.0.1';
 const UNKNOWN_HOST = '10.77.0.150';
 const HIS = '10.77.0.30';
 
-const prefix = `wl-nft${String(systemRng().integer(0, 999_999))}`;
+const prefix = `nft${String(systemRng().integer(0, 999_999))}`;
 const nodeSpace = `${prefix}-node`;
 const lanSpace = `${prefix}-lan`;
 

@@ -22,7 +22,7 @@ import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const clock = new RealClock();
-const prefix = `wl-chk${String(systemRng().integer(0, 999_999))}`;
+const prefix = `chk${String(systemRng().integer(0, 999_999))}`;
 const nodeSpace = `${prefix}-node`;
 const lanSpace = `${prefix}-lan`;
 const PROGRAM = `${projectRoot}/dist/firmware-config/preflight/check-main.js`;
