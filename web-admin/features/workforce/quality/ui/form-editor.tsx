@@ -17,8 +17,9 @@ type Values = Omit<Body<'POST /api/quality/forms/:department'>, 'revision'>;
 function Editor(props: {
   readonly department: string;
   readonly stored: ApiResponse<'GET /api/quality/forms/:department'>;
+  readonly reload: () => Promise<unknown>;
 }): ReactNode {
-  const { department, stored } = props;
+  const { department, stored, reload } = props;
   const [revision, setRevision] = useState(stored.revision);
   const t = useTexts();
   const [form] = Form.useForm<Values>();
@@ -29,7 +30,11 @@ function Editor(props: {
         callApi('POST /api/quality/forms/:department', {
           params: { department },
           body: { ...values, revision },
-        }).then(() => setRevision(revision + 1)),
+        }).then(() => {
+          setRevision(revision + 1);
+          // The editor starts from the cached form when the user returns to this department.
+          return reload();
+        }),
       t('quality.formSaved'),
     );
   return (
@@ -101,7 +106,9 @@ export function FormEditor(): ReactNode {
         <span className="hint">{t('quality.formHelp')}</span>
       </div>
       <QueryResult query={query}>
-        {(stored) => <Editor key={department} department={department} stored={stored} />}
+        {(stored) => (
+          <Editor key={department} department={department} stored={stored} reload={() => query.refetch()} />
+        )}
       </QueryResult>
     </>
   );
