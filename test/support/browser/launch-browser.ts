@@ -1,6 +1,7 @@
 /** Starts Debian's Chromium for a test or a benchmark. */
 import { chmod, writeFile } from 'node:fs/promises';
 import { chromium, type Browser } from 'playwright-core';
+import { settleCosts } from '../file-costs.js';
 
 const CHROMIUM = '/usr/bin/chromium';
 /** The same engine without the browser's own windows and services. A page test takes a fifth less CPU time with it. */
@@ -25,10 +26,18 @@ export async function launchBrowser({
   isHeadlessShell = false,
   wrapper,
 }: LaunchOptions = {}): Promise<Browser> {
-  const browser = isHeadlessShell ? HEADLESS_SHELL : CHROMIUM;
+  const program = isHeadlessShell ? HEADLESS_SHELL : CHROMIUM;
   if (wrapper !== undefined) {
-    await writeFile(wrapper.path, `#!/bin/sh\nexec ${wrapper.command(browser)} "$@"\n`);
+    await writeFile(wrapper.path, `#!/bin/sh\nexec ${wrapper.command(program)} "$@"\n`);
     await chmod(wrapper.path, 0o755);
   }
-  return chromium.launch({ executablePath: wrapper?.path ?? browser, args: [...args] });
+  const browser = await chromium.launch({ executablePath: wrapper?.path ?? program, args: [...args] });
+  const close = browser.close.bind(browser);
+  // Chromium's processes end as orphans, so their CPU time must be read while they run.
+  browser.close = async (options) => {
+    settleCosts();
+    await close(options);
+    settleCosts();
+  };
+  return browser;
 }
