@@ -174,6 +174,7 @@ cases(
     ['stays open for another number', { entry: { phoneHash: 'g' } }, 'c'],
     ['stays open if it is a chat', { entry: { channel: 'chat' } }, 'c'],
     ['stays open if its callback was a separate one', { queued: { arrived_wall_ms: 701 } }, 'c'],
+    ['stays open if its callback was an earlier one', { queued: { arrived_wall_ms: 699 } }, 'c'],
     ['stays open if its callback was given up', { queued: { state: 'givenUp' } }, 'c'],
     ['stays open while its callback waits', { queued: { state: 'waiting' } }, 'c'],
     ['stays open without a callback', { queued: { call_id: 'other' } }, 'c'],
