@@ -12,7 +12,7 @@ export interface CaseResult {
 }
 
 export interface FileCost {
-  /** Of the test's process and of everything that it has started. */
+  /** Includes every process that the test has started. */
   readonly cpuMs: number;
   readonly wallMs: number;
 }

@@ -7,7 +7,7 @@ import type { Contracts, PeerCommandsPort } from './commands-port.js';
 
 interface Limits {
   readonly timeoutMs: number;
-  /** Of the parameters as JSON. */
+  /** The largest size of the parameters as JSON. */
   readonly bytesMax: number;
 }
 
