@@ -70,6 +70,16 @@ export interface Submission extends Action {
   readonly notice: ReactNode;
 }
 
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
+}
+
+/** A conflict marks no field, and on a long form its notice would be below the window. */
+function SubmissionNotice({ error }: { readonly error: ApiError }): ReactNode {
+  const notice = <ErrorNotice error={error} />;
+  return error.body.code === 'PANEL_CONFLICT' ? <div ref={reveal}>{notice}</div> : notice;
+}
+
 /** Shows an error as a notice, and on the fields of `form` that it concerns. */
 export function useSubmission(
   options: Options & { readonly form?: FormInstance | undefined } = {},
@@ -82,7 +92,7 @@ export function useSubmission(
   }, options);
   return {
     isBusy,
-    notice: error === undefined ? null : <ErrorNotice error={error} />,
+    notice: error === undefined ? null : <SubmissionNotice error={error} />,
     send: (work, done) => {
       setError(undefined);
       // Clear earlier server errors, which would otherwise stay on fields without validation rules.

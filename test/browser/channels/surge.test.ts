@@ -126,6 +126,7 @@ spec('the surge plan in the panel', { deadlineMs: 120_000 }, (it, before) => {
     const { page, panel } = pages;
     const readPlan = async () => (await readSurgePlan(serviceContextOf(panel.parts, 'UTC'))).settings;
     const others = { ...PLAN, waitSeconds: 240 };
+    const size = page.viewportSize()!;
     for (const [language, tab, message] of [
       ['zh', '预案', /您的修改未保存.*刷新页面/],
       ['en', 'Plan', /your change was not saved.*reload the page/],
@@ -151,8 +152,13 @@ spec('the surge plan in the panel', { deadlineMs: 120_000 }, (it, before) => {
       };
       await page.route('**/api/surge/plan', intervene, { times: 2 });
       await save('7');
-      await save('8');
-      await page.getByText(message).waitFor();
+      await page.setViewportSize({ ...size, height: 300 });
+      await waiting.fill('8');
+      // The end of the form, where the message appears, is below the window.
+      await pages.submit('**/api/surge/plan', () => waiting.press('Enter'));
+      const box = await page.getByText(message).boundingBox();
+      assert.ok(box !== null && box.y + box.height <= 300, JSON.stringify(box));
+      await page.setViewportSize(size);
       assert.equal([await waiting.inputValue(), await readPlan()], ['8', others]);
     }
     // Otherwise the page would ask before the next test leaves it.
