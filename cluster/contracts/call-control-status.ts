@@ -55,6 +55,8 @@ export interface ControlCall {
   readonly isEmergency?: boolean;
   /** The call or conversation that this callback returns. */
   readonly ofCallId?: string;
+  /** The dialer has placed the call. */
+  readonly isAutomated?: boolean;
   /** An outside caller made it an emergency before it was first answered. This widens break-glass access. */
   readonly hasArrivedAsEmergency?: boolean;
   /** An emergency caller has been on hold, or without a person, for too long. */

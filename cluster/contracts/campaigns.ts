@@ -173,7 +173,11 @@ export const CAMPAIGNS_CONTRACT = {
   /** Reserves the next recipient of a list, unless the agent has a task. The result is null if none is due. */
   takeCallTask: method({ id, ...agent }).returns<{ readonly task: CallTask | null }>(),
   /** Returns the number to dial. @throws CAMPAIGN_TASK_WITHDRAWN if the recipient must not be called any more. */
-  dialCallTask: method({ id, ...agent }).returns<{ readonly number: string }>(),
+  dialCallTask: method({ id, ...agent }).returns<{
+    readonly number: string;
+    /** The agent has uploaded the list, and so has chosen its numbers. */
+    readonly isOwnList: boolean;
+  }>(),
   /**
    * Without a result, the recipient returns to the list.
    * @param callId The agent's answered call to the number. Without it, what the patient is said to have answered is only

@@ -203,6 +203,7 @@ export const EXEMPT: Readonly<Record<string, readonly string[]>> = {
   ],
   'It has no unit test of its own yet, and is tested through its callers.': [
     'appliance/business/patients/access/answered-call.ts',
+    'appliance/business/patients/access/call-origins.ts',
     'appliance/business/patients/access/clinic-map.ts',
     'appliance/business/patients/access/record-use.ts',
     'appliance/call-control/emergency/hand-over-header.ts',

@@ -264,6 +264,7 @@ function callOf(node: string, call: ControlCall, queued: Queued | undefined): Sn
     ...(call.consultationCallId === undefined ? {} : { consultationCallId: call.consultationCallId }),
     ...(call.conference === undefined ? {} : { conference: mapGuestParties(call.conference, partyOf) }),
     ...(call.transcriptLines === undefined ? {} : { transcriptLines: call.transcriptLines }),
+    ...(call.isAutomated === true && { isAutomated: true }),
     ...(call.hasArrivedAsEmergency === true && { hasArrivedAsEmergency: true }),
     isMoved: queuePosition?.movedFrom !== undefined,
     emergency:

@@ -261,6 +261,7 @@ const CallView = Type.Object({
   ),
   holdingSeatIds: Type.Optional(Type.Array(id('A seat that has put the call on hold.'))),
   consultationCallId: Type.Optional(id('The call in which the agent is consulting while this one waits.')),
+  isAutomated: Type.Optional(flag('A campaign or a follow-up plan has placed the call.')),
   hasArrivedAsEmergency: Type.Optional(flag('The caller made it an emergency before it was first answered.')),
   isMoved: flag('The call was rerouted by a DTMF digit or keyword; this can be undone.'),
   emergency: nullable(

@@ -316,6 +316,7 @@ function describeCall(call: CallState, { control, clock }: AdminParts): Unserial
     isEmergency: isUrgent(call),
     isUnconfirmed: findHelperLeg(call) && !isInConversation(call, clock.wallMs()),
     ofCallId: call.callback?.ofCallId,
+    ...(call.automated !== undefined && { isAutomated: true }),
     ...(call.hasArrivedAsEmergency === true && { hasArrivedAsEmergency: true }),
     emergencyAlert: call.supervision?.alert && {
       kind: call.supervision.alert,

@@ -133,14 +133,14 @@ export class AccessScene {
   }
 
   /** Puts an answered call with an outside number at seat 8001. */
-  talk(callId: string, direction: 'inbound' | 'outbound', number: string): Promise<void> {
+  talk(callId: string, direction: 'inbound' | 'outbound', number: string, more: object = {}): Promise<void> {
     const outside = { kind: 'trunk', trunkId: 't', number: `+86${number}` };
     const parties =
       direction === 'inbound'
         ? { caller: outside, ...talkingAt('8001') }
         : { caller: { kind: 'seat', seatId: 'seat-8001' }, other: outside, departmentId: null };
     return this.#show(
-      [callOf(callId, { direction, ...parties })],
+      [callOf(callId, { direction, ...parties, ...more })],
       [seatOf('8001', { state: 'talking', callId })],
     );
   }

@@ -22,6 +22,7 @@ export function exampleAgentCall(changes: Partial<AgentCall> = {}): AgentCall {
     number: '13800138000',
     openedWallMs: 1000,
     isAnswered: true,
+    chosenBy: 'patient',
     isFromPatient: true,
     isRecorded: false,
     ...changes,

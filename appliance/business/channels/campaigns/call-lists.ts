@@ -79,7 +79,10 @@ export async function takeTask(
 }
 
 /** Once the number has been dialled, an abandoned task becomes unknown instead of returning to the list. */
-export async function dialTask(parts: CampaignParts, request: Params<'dialCallTask'>): Promise<string> {
+export async function dialTask(
+  parts: CampaignParts,
+  request: Params<'dialCallTask'>,
+): Promise<ResultOf<CampaignsContract['dialCallTask']>> {
   const { campaigns, recipients, nowWallMs } = parts;
   const recipient = await getReserved(parts, request);
   const campaign = await campaigns.get(recipient.campaignId);
@@ -90,7 +93,8 @@ export async function dialTask(parts: CampaignParts, request: Params<'dialCallTa
   const [current] = isOpen && !isBarred ? await screen(parts, campaign, [recipient]) : [];
   if (current === undefined) throw businessErrors.CAMPAIGN_TASK_WITHDRAWN();
   await recipients.save([{ ...current, result: 'dialled', dueWallMs: nowWallMs() + RESERVATION_MS }]);
-  return recipient.content.number;
+  const isOwnList = campaign.settings.kind === 'list' && campaign.createdBy === request.agent;
+  return { number: recipient.content.number, isOwnList };
 }
 
 export async function finishTask(

@@ -143,7 +143,7 @@ export class CampaignsFeature implements Feature {
       },
       callLists: (agent) => listCallLists(this.#parts, agent),
       takeCallTask: async (request) => ({ task: await takeTask(this.#parts, request) }),
-      dialCallTask: async (request) => ({ number: await dialTask(this.#parts, request) }),
+      dialCallTask: (request) => dialTask(this.#parts, request),
       finishCallTask: (request) => finishTask(this.#parts, request),
     };
   }

@@ -7,7 +7,9 @@ import { callerScopeOf, isInScope } from '../../base/model/roles.js';
 import { businessErrors } from '../../errors.js';
 import { admit, refuse } from './admit.js';
 import type { AgentCall } from './agent-call.js';
+import { CallOrigins } from './call-origins.js';
 import { readClinicMap } from './clinic-map.js';
+import { decideCardChoice, type ChosenBy } from './model/chosen-by.js';
 import { maySee } from './model/clinic-scope.js';
 import { findRefusal, type ServedPatient } from './model/purposes.js';
 import type { ClinicMap } from './schemas.js';
@@ -29,12 +31,23 @@ export interface Candidates {
   readonly cards: readonly PatientCard[];
   /** The chosen patient, else the one verified in the IVR, else the only candidate. */
   readonly selected: PatientCard | undefined;
-  /** True if the contact itself has led to the selected patient, rather than an agent's search, and to no other. */
+  /** True if the number has led to the selected patient and to no other, and the agent has not chosen it. */
   readonly isSoleCandidate: boolean;
-  /** True if only an agent's search has led to the selected patient, who may have nothing to do with the contact. */
-  readonly isSearched: boolean;
+  /** Who has chosen the selected patient or, without one, the number. */
+  readonly chosenBy: ChosenBy;
+  /** The agent has chosen the number, and has no search left. There are no cards then. */
+  readonly isLimitReached: boolean;
   readonly isStale: boolean;
 }
+
+const LIMIT_REACHED: Candidates = {
+  cards: [],
+  selected: undefined,
+  isSoleCandidate: false,
+  chosenBy: 'agent',
+  isLimitReached: true,
+  isStale: false,
+};
 
 export function maySearch(call: AgentCall): boolean {
   return findRefusal('search', { call: { ...call, isAnswered: true } }) === undefined;
@@ -42,18 +55,18 @@ export function maySearch(call: AgentCall): boolean {
 
 /**
  * Returns whether an agent may read about an earlier contact of the selected patient. A transcript stays in its
- * department. The rest crosses departments, so that a patient need not repeat it, unless the agent has only searched.
+ * department. The rest crosses departments, so that a patient need not repeat it, if the patient has begun this contact.
  * @param department Null for a contact that reached no department, such as a chat with the bot.
  */
 export function mayReadContact(
   { account }: AgentCall,
-  { isSearched }: Pick<Candidates, 'isSearched'>,
+  { chosenBy }: Pick<Candidates, 'chosenBy'>,
   department: string | null,
   part: 'summary' | 'transcript',
 ): boolean {
   return (
     isInScope(callerScopeOf(account), department) ||
-    (!isSearched && (part === 'summary' || department === null))
+    (chosenBy === 'patient' && (part === 'summary' || department === null))
   );
 }
 
@@ -62,6 +75,7 @@ function hasRef({ ref, mergedRefs }: PatientCard, wanted: string): boolean {
 }
 
 export class CallPatients {
+  readonly origins: CallOrigins;
   readonly #context: ServiceContext;
   /** Choices made through this panel, by call ID. They apply before the store has them, and without a quorum. */
   readonly #choices = new Map<string, Choice>();
@@ -69,6 +83,7 @@ export class CallPatients {
 
   constructor(context: ServiceContext) {
     this.#context = context;
+    this.origins = new CallOrigins(context);
   }
 
   /**
@@ -83,6 +98,9 @@ export class CallPatients {
       business('patientCards', { callId, refresh, ...(number === '' ? {} : { number }) }),
       this.#findChoice(callId),
     ]);
+    const isKnown = byNumber.cards.length > 0;
+    if (call.chosenBy === 'agent' && !this.#searches.admitsNumber(this.#context.clock, call, isKnown))
+      return LIMIT_REACHED;
     // The patient of a chat has proved this identity with a one-time code.
     const provedRef = conversation?.patientRef ?? '';
     const found = {
@@ -100,15 +118,16 @@ export class CallPatients {
     const selected =
       chosen ??
       cards.find(({ isVerified, isMatched = false }) => isVerified || isMatched || cards.length === 1);
-    const isSoleCandidate =
-      found.cards.length === 1 && found.cards[0] === selected && selected?.isNumberUnconfirmed !== true;
-    const isSearched =
-      selected !== undefined && !found.cards.includes(selected) && !hasRef(selected, provedRef);
+    const isProved = selected !== undefined && hasRef(selected, provedRef);
+    const chosenBy = isProved ? 'patient' : decideCardChoice(call.chosenBy, found.cards, selected);
+    const isOnly = found.cards.length === 1 && found.cards[0] === selected;
+    const isSoleCandidate = isOnly && chosenBy !== 'agent' && selected?.isNumberUnconfirmed !== true;
     return {
       cards,
       selected,
       isSoleCandidate,
-      isSearched,
+      chosenBy,
+      isLimitReached: false,
       isStale: found.isStale || selected?.isStale === true,
     };
   }
@@ -116,12 +135,14 @@ export class CallPatients {
   /** Like `find`, for the screen pop. It enters the view in the access report of every candidate. */
   async show(call: AgentCall, refresh = false): Promise<Candidates> {
     const found = await this.find(call, refresh);
-    const { cards, selected, isSearched } = found;
+    const { cards, selected, chosenBy, isLimitReached } = found;
     const others = cards.filter((card) => card !== selected).map(({ ref }) => ref);
     const detail = { patient: selected?.ref ?? '', candidates: others.join(', ') };
-    if (cards.length > 0)
-      this.#context.audit(call.account.accountId, 'patientViewed', call.callId, 'done', detail);
-    return selected !== undefined && isSearched
+    const { audit } = this.#context;
+    const { accountId } = call.account;
+    if (isLimitReached) audit(accountId, 'patientViewed', call.callId, 'refused', { why: 'searchLimit' });
+    if (cards.length > 0) audit(accountId, 'patientViewed', call.callId, 'done', detail);
+    return selected !== undefined && chosenBy !== 'patient'
       ? { ...found, selected: await this.#narrow(call, selected) }
       : found;
   }
@@ -147,15 +168,15 @@ export class CallPatients {
 
   /** @throws PATIENT_NOT_SERVED unless the patient is a candidate of the call. */
   async get(call: AgentCall, patientRef: string): Promise<ServedPatient> {
-    const { cards, selected, isSearched } = await this.find(call);
+    const { cards, selected, chosenBy } = await this.find(call);
     const card = cards.find((one) => hasRef(one, patientRef));
     if (card === undefined) throw refuse(this.#context, call.account, call.callId, 'notServed');
-    return { call, card, isSearched: isSearched && card === selected };
+    return { call, card, chosenBy: card === selected ? chosenBy : call.chosenBy };
   }
 
   /** Returns whether the agent may see the records of a patient that name no clinic, such as other users' consent forms. */
-  async showsAllCare({ call, isSearched }: ServedPatient): Promise<boolean> {
-    return isSearched !== true || maySee(await this.#readMap(), callerScopeOf(call.account));
+  async showsAllCare({ call, chosenBy }: ServedPatient): Promise<boolean> {
+    return chosenBy === 'patient' || maySee(await this.#readMap(), callerScopeOf(call.account));
   }
 
   /** Links a call to a patient. The store gets the link in the background, for other nodes and later calls. */
@@ -174,8 +195,8 @@ export class CallPatients {
   }
 
   /**
-   * An agent can always produce a contact, by calling the hospital from a phone of their own. A search therefore shows
-   * what the patient is being treated for only within the clinics of the agent's departments.
+   * An agent can always produce a contact, by dialling or by calling in from a phone of their own. A chosen patient's
+   * card therefore shows what the patient is being treated for only within the clinics of the agent's departments.
    */
   async #narrow({ account }: AgentCall, card: PatientCard): Promise<PatientCard> {
     const [map, scope] = [await this.#readMap(), callerScopeOf(account)];

@@ -49,7 +49,7 @@ export class CallerIdentity {
 
   /** A check counts only for the agent who has made it, so it is repeated after a transfer. */
   async find(call: AgentCall): Promise<ConfirmedPatient | undefined> {
-    const { selected: card, isSoleCandidate } = await this.#patients.find(call);
+    const { selected: card, isSoleCandidate, chosenBy } = await this.#patients.find(call);
     if (card === undefined) return undefined;
     const { store, dataKey } = this.#context;
     const [last] = await store.readLatest([
@@ -60,12 +60,14 @@ export class CallerIdentity {
     ]);
     const row = last !== undefined && isProven(dataKey, 'desk_identity_checks', last) ? last : undefined;
     const isRelative = row?.is_relative === 1;
-    if (card.isVerified) return { call, card, method: 'smsCode', isRelative, showsDetails: !isRelative };
+    if (card.isVerified)
+      return { call, card, chosenBy, method: 'smsCode', isRelative, showsDetails: !isRelative };
     if (row === undefined) return undefined;
     // Many people know a date of birth, so the caller must also be using a number that only this patient has.
     return {
       call,
       card,
+      chosenBy,
       method: row.method as IdentityMethod,
       isRelative,
       showsDetails: !isRelative && isSoleCandidate,

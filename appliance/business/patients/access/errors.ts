@@ -34,7 +34,8 @@ export const accessErrors = defineErrors({
     },
   },
   PATIENT_ONLY_SEARCHED: {
-    message: 'break-glass opens the record of a searched patient only in a call that arrived as an emergency',
+    message:
+      'break-glass opens the record of a patient whom staff have searched for or dialled only in a call that arrived as an emergency',
     action: 'Go on helping the patient. Send an ordinary request, which a duty manager can approve at once.',
     retryable: false,
     status: 403,

@@ -10,7 +10,9 @@ export {
   maySearch,
   type Candidates,
 } from './call-patients.js';
+export type { DialReason } from './call-origins.js';
 export { asUnknown, CallerIdentity } from './caller-identity.js';
 export { readClinicMap, saveClinicMap, viewClinicMap } from './clinic-map.js';
 export { readSelfServiceLimits, saveSelfServiceLimits } from './limit-settings.js';
+export { decideConversationChoice } from './model/chosen-by.js';
 export { previewReportRelease, readReportRelease, saveReportRelease } from './reports/release-settings.js';

@@ -363,9 +363,13 @@ export function applyToJoin(draft: CallDraft, event: JoinEvent): void {
 }
 
 /** Staff can raise a waiting call with the hot key or a typed complaint, and an answered one in many more ways. */
-function hasArrivedAsEmergency({ direction, answeredWallMs, queuePosition }: CallState): boolean {
-  const trigger =
-    direction === 'inbound' && answeredWallMs === undefined ? queuePosition?.trigger : undefined;
+function hasArrivedAsEmergency(call: CallState): boolean {
+  // An automated call is answered from its start, and reaches its first person through a queue.
+  const hasMetNoStaff =
+    call.automated === undefined
+      ? call.direction === 'inbound' && call.answeredWallMs === undefined
+      : call.priority === undefined;
+  const trigger = hasMetNoStaff ? call.queuePosition?.trigger : undefined;
   return trigger !== undefined && !/^(?:hotKey|text)/.test(trigger);
 }
 

@@ -52,8 +52,7 @@ import { panelErrors } from '#web-admin/errors.js';
 import { Done, IdParams } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { importEndpoint, ImportRequest } from '#web-admin/http/run-import.js';
-import { findCallProof } from '../../patients/screen-pop/call-access.js';
-import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
+import { dialPatient, findCallProof } from '../../patients/screen-pop/call-access.js';
 import type { Parts } from './feature.js';
 import { importRecipients, readRecipients } from './import.js';
 import { hints } from './messages.js';
@@ -434,8 +433,11 @@ export const routes = {
     params: IdParams,
     response: Type.Object({ outcome: Type.String() }),
     async handle({ parts, commands, session, params: { id } }) {
-      const to = await commands.ask('business', 'dialCallTask', { id, ...agentOf(session) });
-      return controlOwnPhone(parts, session, { action: 'dial', to });
+      const { number, isOwnList } = await commands.ask('business', 'dialCallTask', {
+        id,
+        ...agentOf(session),
+      });
+      return dialPatient(parts, session, number, isOwnList ? 'agent' : 'list');
     },
   }),
   'POST /api/call-tasks/:id/result': route({

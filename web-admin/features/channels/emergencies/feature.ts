@@ -9,7 +9,7 @@ import { waitAtMost } from '#cluster/base/clock.js';
 import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { DialResult } from '../../patients/tickets/schemas.js';
-import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
+import { dialPatient } from '../../patients/screen-pop/call-access.js';
 import { emergencyErrors } from './errors.js';
 import { messages } from './messages.js';
 import { OpenEmergencies } from './open-emergencies.js';
@@ -69,7 +69,7 @@ const routes = {
       // The list also works while the store does not respond, and so must this call.
       const { context } = parts;
       const presented = await waitAtMost(context.clock, 500, readPresentedNumber(context, contactId, number));
-      return controlOwnPhone(parts, session, { action: 'dial', to: { number: presented ?? number } });
+      return dialPatient(parts, session, presented ?? number, { returns: contactId ?? id });
     },
   }),
   'POST /api/emergencies/close': route({

@@ -48,8 +48,7 @@ import type { Session } from '#web-admin/auth/identity.js';
 import { withWordingApproval } from '#web-admin/http/approve-wording.js';
 import { Done, IdParams } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
-import { findCallProof } from '../../patients/screen-pop/call-access.js';
-import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
+import { dialPatient, findCallProof } from '../../patients/screen-pop/call-access.js';
 import { followUpErrors } from './errors.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
@@ -215,8 +214,8 @@ export const routes = {
     params: IdParams,
     response: Type.Object({ outcome: Type.String() }),
     async handle({ parts, context, session, params: { id } }) {
-      const to = await context.business('dialFollowUpCall', { id, ...agentOf(session) });
-      return controlOwnPhone(parts, session, { action: 'dial', to });
+      const { number } = await context.business('dialFollowUpCall', { id, ...agentOf(session) });
+      return dialPatient(parts, session, number, 'list');
     },
   }),
   'POST /api/follow-up/calls/:id/verify': route({

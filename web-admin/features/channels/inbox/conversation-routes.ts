@@ -24,8 +24,7 @@ import { STAFF_OUTCOMES } from '#cluster/schema/emergencies.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
-import { getServedCall } from '../../patients/screen-pop/call-access.js';
-import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
+import { dialPatient, getServedCall } from '../../patients/screen-pop/call-access.js';
 import { callParams } from '../../telephony/calls/schemas.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
@@ -188,7 +187,7 @@ export const conversationRoutes = {
     async handle({ parts, inbox, session, params }) {
       const number = await findPatientNumber(inbox, await getOwnConversation(inbox, session, params));
       if (number === null) throw inboxErrors.CONVERSATION_NO_NUMBER();
-      return controlOwnPhone(parts, session, { action: 'dial', to: { number } });
+      return dialPatient(parts, session, number, { returns: params.conversationId });
     },
   }),
 };

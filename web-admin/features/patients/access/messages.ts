@@ -77,7 +77,10 @@ export const messages = {
   'patientRequest.http': { en: 'Request to a hospital system', zh: '调用医院系统接口' },
   'patientRequest.consent': { en: 'Consent form', zh: '知情同意书' },
   'patientRequest.questionnaire': { en: 'Questionnaire', zh: '随访问卷' },
-  'refusal.onlySearched': { en: 'Break-glass for a searched patient', zh: '对查找到的患者使用紧急调阅' },
+  'refusal.onlySearched': {
+    en: 'Break-glass for a patient whom staff have chosen',
+    zh: '对自行查找或呼出的患者使用紧急调阅',
+  },
   'refusal.anonymousChat': { en: 'The visitor has not entered an SMS code', zh: '访客未通过短信验证' },
   'refusal.otherTranscript': {
     en: 'The conversation belongs to another department',

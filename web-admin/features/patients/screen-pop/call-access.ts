@@ -1,25 +1,45 @@
 /** Decides whose call an agent may see patient data for. Every refusal is audited. */
 import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import {
+  callPatientsOf,
+  decideConversationChoice,
   findAnsweredCall,
   LATE_NOTE_MS,
   refuse,
   type AgentCall,
+  type DialReason,
 } from '#appliance/business/patients/access/index.js';
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import { isRestricted } from '#cluster/store/identity/account-trust.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import type { Session } from '#web-admin/auth/identity.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
 import { findExternalNumber, findRecordedNumber } from '#web-admin/auth/model/mask-numbers.js';
+import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
 import { findServedCall } from './model/served-call.js';
 
 type CallAccessParts = Pick<RouteParts, 'clock' | 'context' | 'hooks' | 'live' | 'records'>;
 
-function agentCallOf(account: AccountRecord, cdr: Cdr): AgentCall {
+/** Adds who has chosen the number. An outside caller cannot be replaced in an inbound call. */
+async function withChoice(
+  { context }: Pick<RouteParts, 'context'>,
+  direction: string,
+  call: Omit<AgentCall, 'chosenBy'>,
+  reported?: DialReason,
+): Promise<AgentCall> {
+  if (direction === 'inbound') return { ...call, chosenBy: 'patient' };
+  return { ...call, chosenBy: await callPatientsOf(context).origins.find(call.account, call, reported) };
+}
+
+function agentCallOf(
+  parts: Pick<RouteParts, 'context'>,
+  account: AccountRecord,
+  cdr: Cdr,
+): Promise<AgentCall> {
   const isFromPatient =
     cdr.direction === 'inbound' || (cdr.direction === 'outbound' && cdr.department !== null);
-  return {
+  return withChoice(parts, cdr.direction, {
     account,
     callId: cdr.callId,
     number: isFromPatient || cdr.answeredWallMs !== null ? (findRecordedNumber(cdr) ?? '') : '',
@@ -27,7 +47,7 @@ function agentCallOf(account: AccountRecord, cdr: Cdr): AgentCall {
     isAnswered: true,
     isFromPatient,
     isRecorded: cdr.recording === true,
-  };
+  });
 }
 
 async function findServedConversation(
@@ -47,6 +67,7 @@ async function findServedConversation(
     number: conversation.phone ?? '',
     openedWallMs: conversation.createdWallMs,
     isAnswered: true,
+    chosenBy: decideConversationChoice(conversation),
     isFromPatient: true,
     isRecorded: false,
     conversation,
@@ -54,7 +75,7 @@ async function findServedConversation(
 }
 
 async function findServed(
-  parts: Pick<RouteParts, 'hooks' | 'live' | 'records'>,
+  parts: Omit<CallAccessParts, 'clock'>,
   account: AccountRecord,
   callId: string,
 ): Promise<AgentCall | undefined> {
@@ -66,10 +87,12 @@ async function findServed(
   const { live: call, isAnswered } = served;
   if (call === undefined) {
     const history = await records.findCall(callId);
-    return history && agentCallOf(account, history.call);
+    return history && agentCallOf(parts, account, history.call);
   }
   const isCallerOnLine = isAnswered && call.direction === 'inbound' && call.other?.seatId === seat?.seatId;
-  return {
+  const returned = call.ofCallId === undefined ? undefined : { returns: call.ofCallId };
+  const reported = call.isAutomated === true ? 'list' : returned;
+  const known = {
     account,
     callId,
     number: findExternalNumber(call) ?? '',
@@ -80,6 +103,7 @@ async function findServed(
     ...(isCallerOnLine && { isCallerOnLine }),
     ...(call.hasArrivedAsEmergency === true && { hasArrivedAsEmergency: true }),
   };
+  return withChoice(parts, call.direction, known, reported);
 }
 
 /**
@@ -93,7 +117,7 @@ export async function getServedCall(
 ): Promise<AgentCall> {
   const call = await findServed(parts, account, callId);
   // An account that may be an impostor's must not look a patient up by dialling the number.
-  if (call === undefined || (isRestricted(account) && !call.isFromPatient))
+  if (call === undefined || (isRestricted(account) && (!call.isFromPatient || call.chosenBy === 'agent')))
     throw refuse(parts.context, account, callId, 'notServed');
   return call;
 }
@@ -127,18 +151,29 @@ export async function getCallToNote(
     steps.some(({ kind, detail }) => kind === 'answered' && detail['agent'] === agent.id);
   const isRecent = call.endedWallMs === null || clock.wallMs() - call.endedWallMs < LATE_NOTE_MS;
   if (!hasHandled || !isRecent) throw refuse(parts.context, account, callId, 'notServed');
-  return agentCallOf(account, call);
+  return agentCallOf(parts, account, call);
 }
 
 /** Returns the call that the account is serving now, if any. */
 export async function findCurrentCall(
-  parts: Pick<RouteParts, 'hooks' | 'live' | 'records'>,
+  parts: Omit<CallAccessParts, 'clock'>,
   account: AccountRecord,
 ): Promise<AgentCall | undefined> {
   const snapshot = parts.live.siteSnapshot();
   const seat = findOwnSeat(parts.live.directory, snapshot, account.name);
   const served = seat && findServedCall(snapshot.calls, seat);
   return served && findServed(parts, account, served.callId);
+}
+
+/** Calls a patient from the user's phone. A number that is dialled in any other way counts as the agent's choice. */
+export function dialPatient(
+  parts: Parameters<typeof controlOwnPhone>[0] & Pick<RouteParts, 'context'>,
+  session: Session,
+  number: string,
+  reason: DialReason,
+): Promise<{ outcome: string }> {
+  callPatientsOf(parts.context).origins.expect(session.account, number, reason);
+  return controlOwnPhone(parts, session, { action: 'dial', to: { number } });
 }
 
 /** Returns the ID of a call that the agent has recently made to a number, if it was answered. */

@@ -54,6 +54,10 @@ export const messages = {
     en: 'Patient data is not available at the moment. The call is not affected.',
     zh: '暂时无法获取患者信息，通话不受影响。',
   },
+  'patient.limitReached': {
+    en: 'A number that you dial counts as a search, and you have reached this hour’s limit. Continue without the patient card, or look the patient up in the HIS.',
+    zh: '自行拨打的号码计入查找次数，本小时的次数已达上限。请继续通话，或到 HIS 中查找该患者。',
+  },
   'patient.someoneElse': { en: 'Another patient? Search by ID', zh: '不是这位患者？按编号查找' },
   'patient.identifier': { en: 'Patient ID or ID card number', zh: '患者编号或身份证号' },
   'patient.searchLater': {

@@ -56,7 +56,7 @@ async function viewPop(parts: Parts, call: AgentCall, refresh = false): Promise<
   const { findCallerWarning } = hooks.find((one) => one.findCallerWarning !== undefined) ?? {};
   // A warning must not make the agent doubt an emergency.
   const isEmergency = isEmergencyCall(parts, callId);
-  const [{ cards, selected, isStale }, riskWarning] = await Promise.all([
+  const [{ cards, selected, isStale, isLimitReached }, riskWarning] = await Promise.all([
     patients.show(call, refresh),
     call.isFromPatient && !isEmergency ? findCallerWarning?.(call.number) : undefined,
   ]);
@@ -71,7 +71,8 @@ async function viewPop(parts: Parts, call: AgentCall, refresh = false): Promise<
         : cardViewOf(selected, summarise(selected), accessOf(parts, account, selected.ref)),
     isStale,
     hasInterface,
-    canSearch: hasInterface && maySearch(call),
+    canSearch: hasInterface && maySearch(call) && !isLimitReached,
+    ...(isLimitReached && { isLimitReached }),
     ...(findRecordGrant(parts, account.accountId) && { hasStandingGrant: true as const }),
     ...(riskWarning && { riskWarning }),
   };

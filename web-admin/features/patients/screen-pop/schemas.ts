@@ -67,6 +67,9 @@ export const PopView = frozen(
     isStale: Type.Boolean({ description: 'The HIS did not answer, so the data comes from the index.' }),
     hasInterface: Type.Boolean({ description: 'False if the site has no interface to a HIS.' }),
     canSearch: Type.Boolean(),
+    isLimitReached: Type.Optional(
+      Type.Literal(true, { description: 'The agent has chosen the number, and has no search left.' }),
+    ),
     hasStandingGrant: Type.Optional(
       Type.Literal(true, { description: "The user may open a verified caller's own record." }),
     ),

@@ -17,7 +17,7 @@ import { MissedCall, VoicemailView } from '#appliance/business/patients/voicemai
 import { requestHints } from '#cluster/base/request-hints.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import { routeWith } from '#web-admin/http/route.js';
-import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
+import { dialPatient } from '../screen-pop/call-access.js';
 import { handleVoicemail } from '../tickets/handle-voicemail.js';
 import { DialResult } from '../tickets/schemas.js';
 import type { Parts } from './feature.js';
@@ -87,7 +87,7 @@ export const routes = {
     response: DialResult,
     async handle({ parts, context, account, session, params }) {
       const { caller: number } = await getMissedCall(context, account, params.callId);
-      return controlOwnPhone(parts, session, { action: 'dial', to: { number } });
+      return dialPatient(parts, session, number, { returns: params.callId });
     },
   }),
   'POST /api/missed-calls/:callId/dismiss': route({

@@ -5,6 +5,7 @@ import type { Actor } from '../../../base/model/actor.js';
 import { callerScopeOf, isInScope } from '../../../base/model/roles.js';
 import type { AgentCall } from '../agent-call.js';
 import type { ClinicMap } from '../schemas.js';
+import type { ChosenBy } from './chosen-by.js';
 import { findStartRefusal, mayServe, type Outreach, type ScopeRefusal } from './clinic-scope.js';
 import type { IdentityMethod } from './identity-proof.js';
 
@@ -12,8 +13,7 @@ import type { IdentityMethod } from './identity-proof.js';
 export interface ServedPatient {
   readonly call: AgentCall;
   readonly card: PatientCard;
-  /** Only the agent's search has led to the patient. */
-  readonly isSearched?: boolean;
+  readonly chosenBy: ChosenBy;
 }
 
 /** A patient whom the caller has identified. `CallerIdentity.get` returns it. */
@@ -40,8 +40,8 @@ export interface Proofs {
   readonly candidate: ServedPatient;
   readonly identity: ConfirmedPatient;
   /**
-   * The contact itself has led to the patient, or it is an outside call that was an emergency before any agent had it.
-   * An agent can open a chat, declare an emergency and search for any patient, all alone.
+   * The patient has begun the contact, or it is an outside call that was an emergency before any agent had it.
+   * An agent can open a chat, declare an emergency and search for or dial any patient, all alone.
    */
   readonly urgentNeed: ServedPatient;
   /** A second person has granted access, a standing grant covers the caller, or the agent has broken the glass. */
@@ -174,8 +174,8 @@ const CHECKS: { readonly [Kind in keyof Proofs]: (proof: Proofs[Kind]) => Refusa
       ? 'anonymousChat'
       : undefined;
   },
-  urgentNeed: ({ call, card, isSearched }) =>
-    (isSearched === true || card.isNumberUnconfirmed === true) && call.hasArrivedAsEmergency !== true
+  urgentNeed: ({ call, card, chosenBy }) =>
+    (chosenBy !== 'patient' || card.isNumberUnconfirmed === true) && call.hasArrivedAsEmergency !== true
       ? 'onlySearched'
       : undefined,
   grant: ({ isGranted }) => (isGranted ? undefined : 'noGrant'),

@@ -84,13 +84,20 @@ spec('emergency triggers', (it) => {
     const queued = (trigger?: string): CallState => ({ ...RINGING, queuePosition: { ...POSITION, trigger } });
     const marked = open(queued());
     marked.triggers.trigger('c', { kind: 'hotKey' });
-    assert.equal([RINGING, open(queued()).press('1')].map(isCallers), [true, true]);
+    const automated: CallState = {
+      ...RINGING,
+      direction: 'outbound',
+      answeredWallMs: OPENED_MS,
+      automated: { id: 'o', claim: 'c' },
+    };
+    assert.equal([RINGING, open(queued()).press('1'), automated].map(isCallers), [true, true, true]);
     const others: Record<string, CallState> = {
       ordinary: queued(),
       marked: marked.call.state,
       typed: queued('text 胸痛'),
       transferred: { ...RINGING, answeredWallMs: OPENED_MS },
       internal: { ...RINGING, direction: 'internal' },
+      passedOn: { ...automated, priority: 0 },
     };
     for (const [name, state] of Object.entries(others)) assert.not.ok(isCallers(state), name);
   });

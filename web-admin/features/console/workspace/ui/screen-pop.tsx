@@ -167,6 +167,7 @@ function CallPatient(props: CallProps): ReactNode {
   const { pop, view } = props;
   const { candidates, card } = view;
   if (!view.hasInterface) return <p className="hint">{t('patient.noInterface')}</p>;
+  if (view.isLimitReached === true) return <p role="status">{t('patient.limitReached')}</p>;
   return (
     <>
       {pop.his === 'down' ? (

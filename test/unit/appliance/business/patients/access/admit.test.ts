@@ -7,7 +7,12 @@ import { findErrorCode } from '#test/support/error-code.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 const actor = exampleAccount('wang');
-const GRANT = { call: exampleAgentCall(), card: { ref: 'mother' } as PatientCard, isGranted: true };
+const GRANT = {
+  call: exampleAgentCall(),
+  card: { ref: 'mother' } as PatientCard,
+  chosenBy: 'patient',
+  isGranted: true,
+} as const;
 const MOTHER = { patientRef: 'mother', refresh: false };
 
 /** `events` has the requests to the business process and the audit entries, in their order. */

@@ -8,6 +8,7 @@ const CALL = {
   callId: 'c',
   number: '138',
   isAnswered: true,
+  chosenBy: 'patient',
   isFromPatient: true,
 };
 

@@ -12,6 +12,7 @@ const CALL = {
   callId: 'c1',
   account: { accountId: 'li' },
   isAnswered: true,
+  chosenBy: 'patient',
   isFromPatient: true,
 } as AgentCall;
 const TRANSFERRED = { ...CALL, account: { ...CALL.account, accountId: 'zhao' } };
@@ -31,6 +32,7 @@ async function open(t: TestContext, cards = [SON, MOTHER]) {
   const screen = {
     cards,
     selected: undefined as typeof SON | undefined,
+    chosenBy: 'patient',
     isSoleCandidate: cards.length === 1,
   };
   const his = { answer: (): Promise<object> => Promise.resolve({ outcome: 'done', patientRef: 'son' }) };
@@ -59,6 +61,7 @@ spec("an agent's identity check", (it) => {
     assert.equal(await identity.get(CALL, 'mother'), {
       call: CALL,
       card: MOTHER,
+      chosenBy: 'patient',
       method: 'birthDate',
       isRelative: false,
       showsDetails: false,
@@ -119,6 +122,7 @@ spec("an agent's identity check", (it) => {
     assert.equal(await identity.find(CALL), {
       call: CALL,
       card,
+      chosenBy: 'patient',
       method: 'smsCode',
       isRelative: false,
       showsDetails: true,

@@ -132,7 +132,7 @@ const RIGHTS: Readonly<Record<string, readonly [Situation, string]>> = {
     { cdr: { agent: 'A3' }, steps: [step('offered', 'A1'), step('answered', 'A3')] },
     '',
   ],
-  "is the agent's conversation": [{ conversation: {} }, ALL],
+  "is the agent's conversation": [{ conversation: { id: callId } }, ALL],
 };
 
 spec("an agent's access", (it) => {
@@ -146,21 +146,27 @@ spec("an agent's access", (it) => {
   it('shows a restricted account its caller, but not a patient whom it has dialled', async () => {
     const restricted = { ...li, trust: { ...CONFIRMED, isRestricted: true as const } };
     assert.is(await listRights({ calls: [TALKING] }, restricted), ALL);
-    assert.not.match(await listRights({ calls: [DIALLED] }, restricted), /see|act/);
+    for (const call of [DIALLED, { ...DIALLED, departmentId: 'heart' }])
+      assert.not.match(await listRights({ calls: [call] }, restricted), /see|act/);
   });
 
   it('says whether the patient began a call, and hides a dialled number that never answered', async () => {
     const outbound = { direction: 'outbound' };
+    const chosen = { chosenBy: 'agent' } as const;
+    const dialled = { ...chosen, isFromPatient: false };
     for (const [situation, expected] of [
       [{ calls: [{ ...TALKING, recording: 'recording' }] }, { isRecorded: true, isCallerOnLine: true }],
       [{ calls: [ELSEWHERE] }, {}],
-      [{ calls: [DIALLED] }, { isFromPatient: false }],
-      [{ calls: [{ ...DIALLED, departmentId: 'heart', recording: 'paused' }] }, { isRecorded: true }],
+      [{ calls: [DIALLED] }, dialled],
+      [
+        { calls: [{ ...DIALLED, departmentId: 'heart', recording: 'paused' }] },
+        { ...chosen, isRecorded: true },
+      ],
       [{ cdr: { recording: true } }, { isRecorded: true }],
-      [{ cdr: outbound }, { isFromPatient: false }],
-      [{ cdr: { ...outbound, answeredWallMs: null } }, { isFromPatient: false, number: '' }],
-      [{ cdr: { ...outbound, answeredWallMs: null, department: 'heart' } }, {}],
-      [{ cdr: { direction: 'internal', department: 'heart' } }, { isFromPatient: false, number: '' }],
+      [{ cdr: outbound }, dialled],
+      [{ cdr: { ...outbound, answeredWallMs: null } }, { ...dialled, number: '' }],
+      [{ cdr: { ...outbound, answeredWallMs: null, department: 'heart' } }, chosen],
+      [{ cdr: { direction: 'internal', department: 'heart' } }, { ...dialled, number: '' }],
     ] as const)
       assert.equal(
         await findCurrentCall(partsOf({ ...situation, isBusy: true }), li),
@@ -169,7 +175,7 @@ spec("an agent's access", (it) => {
   });
 
   it('treats a conversation as a contact that the patient began', async () => {
-    const conversation = { phone: number, createdWallMs: openedWallMs };
+    const conversation = { id: callId, phone: number, createdWallMs: openedWallMs };
     assert.equal(await getServedCall(partsOf({ conversation }), li, callId), {
       ...exampleAgentCall(),
       conversation,

@@ -8,6 +8,7 @@ export const CALL = {
   number: '138',
   openedWallMs: 0,
   isAnswered: true,
+  chosenBy: 'patient',
   isFromPatient: true,
 };
 
@@ -16,6 +17,8 @@ export function createContactParts() {
     clock: new FakeClock(),
     settings: { zone: 'UTC' },
     live: { directory: { agents: [], seats: [] }, siteSnapshot: () => ({ calls: [], seats: [], nodes: [] }) },
-    hooks: [{ findHandledConversation: async () => ({ phone: '138', createdWallMs: 0, channel: 'chat' }) }],
+    hooks: [
+      { findHandledConversation: async () => ({ id: 'c', phone: '138', createdWallMs: 0, channel: 'chat' }) },
+    ],
   };
 }

@@ -63,7 +63,13 @@ function open({ request, hasStandingGrant, isVerified, isSearched, unreviewed = 
     vaults: { all: [] },
     credentials: async () => ({ ca: '' }),
   };
-  const patients = { get: async () => ({ call: { ...CALL, isCallerOnLine: true }, card, isSearched }) };
+  const patients = {
+    get: async () => ({
+      call: { ...CALL, isCallerOnLine: true },
+      card,
+      chosenBy: isSearched ? 'agent' : 'patient',
+    }),
+  };
   const params = { callId: 'c', patientRef: 'p', reportRef: 'r' };
   const audit = (action: string) => steps.push(action);
   return { steps, input: { parts, identity, patients, account: AGENT, params, audit } };

@@ -44,6 +44,7 @@ const work = { departmentId: 'heart', owner: 'department', clinics: ['CARD'] };
 const PROOF = {
   call: exampleAgentCall(),
   card: {},
+  chosenBy: 'patient',
   method: 'birthDate',
   isGranted: true,
   actor: exampleAccount('li', { roles: ['supervisor'] }),
@@ -83,10 +84,11 @@ const SITUATIONS: Readonly<
     ['search'],
     'anonymousChat',
   ],
-  'the patient was searched for': [{ isSearched: true }, ['breakGlass'], 'onlySearched'],
+  'the agent has chosen the patient': [{ chosenBy: 'agent' }, ['breakGlass'], 'onlySearched'],
+  'a list has chosen the patient': [{ chosenBy: 'list' }, ['breakGlass'], 'onlySearched'],
   'the number is not confirmed': [{ card: { isNumberUnconfirmed: true } }, ['breakGlass'], 'onlySearched'],
   'the patient of an emergency call was searched for': [
-    { isSearched: true, call: exampleAgentCall({ hasArrivedAsEmergency: true }) },
+    { chosenBy: 'agent', call: exampleAgentCall({ hasArrivedAsEmergency: true }) },
     [],
   ],
   'there is no grant': [{ isGranted: false }, ['openReport', 'openRecord'], 'noGrant'],
