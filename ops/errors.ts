@@ -111,4 +111,9 @@ export const opsErrors = defineErrors({
     page: { zh: '录音无效：没有声音、过长或格式不支持，请重新上传。原提示音未更改。' },
     note: '`sox in.wav -r 8000 -c 1 -b 16 out.wav` converts most files.',
   },
+  PACKAGE_BAD_KEY: {
+    message: '--sign: {path} is not an unencrypted Ed25519 private key in PEM',
+    action: 'Create one with "openssl genpkey -algorithm ed25519 -out FILE".',
+    retryable: false,
+  },
 });

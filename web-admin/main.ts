@@ -589,6 +589,7 @@ async function main(): Promise<void> {
       speechPacks: new PackFolder({
         folder: speechFiles(node).packs,
         bundled: BUNDLED_PACK,
+        config: node.paths.config,
         wardline: node.paths.wardline,
       }),
       store: new Store(history, clock),

@@ -1,7 +1,7 @@
 /**
  * The contract of the host service (ops/host), the only Wardline program that runs as root. Every method is a narrow
  * operation: none may run a command or write a path that the caller supplies. An invalid parameter is rejected with
- * HOST_BAD_COMMAND.
+ * HOST_BAD_COMMAND. Before its approval, a user's input may only be validated (ADR 152).
  */
 import { method } from '../base/contract.js';
 import { HARDWARE_CONTRACT } from './hardware.js';
@@ -114,6 +114,11 @@ export const HOST_CONTRACT = {
   /** Turns speech recognition off or on and, with `packId`, switches to that speech pack. Returns the pack in use. */
   useSpeech: method({ isDeclined: boolean, packId: optional(text(64)) }).returns<{
     readonly packId: string | null;
+  }>(),
+  /** Tests both models of an unpacked pack with the rights of the speech process. Repeat it until the test is over. */
+  testSpeechPack: method({ packId: text(64) }).returns<{
+    readonly isOver: boolean;
+    readonly problem?: string;
   }>(),
   /** Returns the socket of a process that serves the files of a backup share, and starts it if necessary. */
   openShare: method({ location: shareLocation, address: text(45) }).returns<{ readonly socket: string }>(),

@@ -329,8 +329,7 @@ function planPanel(site: Site, node: NodeConfig): ServiceSpec {
     prepareAsService: [certificate.asService],
     user: ADMIN_USER,
     group: ADMIN_USER,
-    // ONNX Runtime reads /proc/cpuinfo when a child process tests a speech pack.
-    needs: ['nodejs', 'interfaces', 'machineStatistics'],
+    needs: ['nodejs', 'interfaces'],
     outOfMemoryScore: OUT_OF_MEMORY.panel,
     readiness: 'notify',
     // The panel has a low CPU priority, and restarting it on a busy node would only add load.

@@ -13,10 +13,11 @@ import { readSetting } from '#firmware-config/load/recogniser-setting.js';
 import { hostFiles } from '#firmware-config/paths/host-files.js';
 import { speechFiles } from '#firmware-config/paths/speech-files.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
+import { readSigningKey } from '../release/signing-key.js';
 import { HUB_MODELS } from '../speech/download-model.js';
 import { speechSetupErrors } from '../speech/errors.js';
 import { selectFunAsr } from '../speech/install-recogniser.js';
-import { describePack } from '../speech/pack-file.js';
+import { describePack, signPackFile } from '../speech/pack-file.js';
 import { buildPack, type PackSources } from '../triage/build-pack.js';
 import { RELEASE_FOLDER } from './release-folder.js';
 
@@ -110,7 +111,12 @@ async function stopFunAsr(options: Options): Promise<void> {
 
 async function makePack(file: string, options: PackSources & { readonly hub?: string }): Promise<void> {
   const pack = await buildPack(file, options, { wardline: RELEASE_FOLDER, hub: options.hub, print, clock });
-  print(`Wrote ${file}: ${describePack(pack)}. Upload it in the panel under Assistant > Speech and models.`);
+  print(`Wrote ${file}: ${describePack(pack)}. It needs "wardline speech sign" before it can be uploaded.`);
+}
+
+async function signPack(file: string, options: { readonly sign: string }): Promise<void> {
+  const pack = await signPackFile(file, await readSigningKey(options.sign));
+  print(`Signed ${file}: ${describePack(pack)}. Upload it in the panel under Assistant > Speech and models.`);
 }
 
 export function addSpeechCommands(program: Command): void {
@@ -131,6 +137,11 @@ export function addSpeechCommands(program: Command): void {
     .option('--training <file>', 'a TSV file with further training sentences for triage')
     .addOption(new Option('--hub <url>', 'a mirror of Hugging Face').env('HF_ENDPOINT'))
     .action(makePack);
+  speech
+    .command('sign <file>')
+    .description('sign a speech pack with the release key; needs neither root nor a node')
+    .requiredOption('--sign <key>', 'the Ed25519 private key, in PEM')
+    .action(signPack);
   add('use-funasr <url>', "prove the hospital's FunASR server on a known clip and use it")
     .option('--ca <file>', "the server's certificate or its CA, in PEM")
     .action(useFunAsr);

@@ -67,7 +67,7 @@ async function main(): Promise<void> {
     ...(await openMonitoring(context)),
     ...machineMethods(context, guards),
     ...shares(context, WARDLINE_LAB_MACHINE !== undefined),
-    ...speechPack(context),
+    ...speechPack(context, WARDLINE_LAB_MACHINE !== undefined),
     ...usageMonitor(context),
   };
   const methods = implement(HOST_CONTRACT, handlers, ({ field, expected }) =>

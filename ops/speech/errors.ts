@@ -28,6 +28,14 @@ export const speechSetupErrors = defineErrors({
     retryable: false,
     page: { zh: '语音包已被拒绝：该文件不是适用于本版本的语音包。未做任何更改，请向供应商索取。' },
   },
+  SPEECH_PACK_UNSIGNED: {
+    message: 'the speech pack was refused: no release key of this node has signed it',
+    action: 'Nothing was changed. Ask the vendor for a signed pack, or to sign yours.',
+    retryable: false,
+    page: {
+      zh: '语音包已被拒绝：没有本节点所信任的发布密钥的签名。未做任何更改，请向供应商索取已签名的语音包，或请其为该文件签名。',
+    },
+  },
   SPEECH_PACK_DAMAGED: {
     message: 'the speech pack was refused: {problem}',
     action: 'Nothing was changed. Copy the file again, and upload it.',

@@ -1,15 +1,17 @@
 /**
- * The speech pack: a line with the format and the pack's ID, a line of JSON that lists the models, and then their files in
- * that order. It is no archive, so it can hold no link, no mode and nothing that expands.
+ * The speech pack: a line with the format and the pack's ID, a line of JSON that lists the models, their files in that
+ * order, and the signature of the ID. It is no archive, so it can hold no link, no mode and nothing that expands.
  */
+import type { KeyObject } from 'node:crypto';
 import { createReadStream, createWriteStream } from 'node:fs';
-import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
+import { appendFile, mkdir, readdir, rename, rm, stat, truncate } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { sum } from '#cluster/base/lists.js';
 import { array, findInvalidParam, integer, object, oneOf, text, type Schema } from '#cluster/base/params.js';
 import { hashFile, sha256Of } from '#cluster/base/sha256.js';
+import { isSignedBy, signStatement } from '../release/signature.js';
 import { speechSetupErrors } from './errors.js';
 
 const PACK_PARTS = ['recogniser', 'encoder'] as const;
@@ -18,6 +20,7 @@ export const PACK_FILE_PATH = /^(?:recogniser|encoder)\/\w[\w.-]{0,63}$/;
 
 const FORMAT = 'wardline-speech-pack 1';
 const HEAD_BYTES_MAX = 32 * 1024;
+const SIGNATURE_BYTES = 86;
 const CHUNK_BYTES = 512 * 1024;
 
 const MANIFEST = object({
@@ -31,6 +34,8 @@ export type PackedModel = Manifest['models'][number] & { readonly folder: string
 export interface Pack extends Manifest {
   /** The SHA-256 of the manifest, which has that of each file. */
   readonly id: string;
+  /** Not verified yet; see `isPackSigned`. Release 1.3 neither reads nor keeps it. */
+  readonly signature?: string;
 }
 
 /** Returns the next bytes of one of a pack's files. */
@@ -54,7 +59,7 @@ export function readChunk(path: string, start: number, bytesMax = CHUNK_BYTES): 
 }
 
 /** @throws Error with the reason. The ID and the paths become file names. */
-export function checkPack({ id, models, files }: Pack): Pack {
+export function checkPack({ id, models, files, signature }: Pack): Pack {
   const invalid = findInvalidParam(MANIFEST, { models, files });
   if (invalid !== undefined) throw unsupported(`${invalid.field} must be ${invalid.expected}`);
   if (sha256Of(JSON.stringify({ models, files })) !== id) throw damaged('its list of files is damaged');
@@ -65,7 +70,13 @@ export function checkPack({ id, models, files }: Pack): Pack {
       throw unsupported(`the file name ${JSON.stringify(path)} is not allowed`);
   }
   if (bytesOf(files) > PACK_BYTES_MAX) throw unsupported('it is larger than 4 GB');
-  return { id, models, files };
+  return { id, models, files, ...(typeof signature === 'string' && { signature }) };
+}
+
+const statementOf = ({ id }: Pack): string => `wardline speech pack\n${id}`;
+
+export function isPackSigned(pack: Pack, keys: readonly KeyObject[]): boolean {
+  return isSignedBy(keys, statementOf(pack), pack.signature ?? '');
 }
 
 /**
@@ -77,16 +88,30 @@ export async function openPackFile(path: string): Promise<PackFile> {
   if (!first.startsWith(`${FORMAT} `)) throw unsupported('it is not a speech pack for this release');
   const id = first.slice(FORMAT.length + 1);
   if (sha256Of(json) !== id) throw damaged('its list of files is damaged');
-  const pack = checkPack({ ...(JSON.parse(json) as Manifest), id });
-  const { files } = pack;
+  const { models, files } = JSON.parse(json) as Manifest;
+  const pack = checkPack({ id, models, files });
   const headBytes = Buffer.byteLength(`${first}\n${json}\n`);
   const [{ size }, expected] = [await stat(path), headBytes + bytesOf(files)];
-  if (size !== expected) throw damaged(`it has ${String(size)} bytes instead of ${String(expected)}`);
+  const isSigned = size === expected + SIGNATURE_BYTES;
+  if (size !== expected && !isSigned)
+    throw damaged(`it has ${String(size)} bytes instead of ${String(expected)}`);
   const read: EntryReader = (entry, offset) => {
     const index = files.findIndex((one) => one.path === entry.path);
     return readChunk(path, headBytes + bytesOf(files.slice(0, index)) + offset, entry.bytes - offset);
   };
-  return { pack, read };
+  if (!isSigned) return { pack, read };
+  return {
+    pack: { ...pack, signature: (await readChunk(path, expected, SIGNATURE_BYTES)).toString() },
+    read,
+  };
+}
+
+/** Adds or replaces the signature. The pack keeps its ID. */
+export async function signPackFile(path: string, key: KeyObject): Promise<Pack> {
+  const { pack } = await openPackFile(path);
+  if (pack.signature !== undefined) await truncate(path, (await stat(path)).size - SIGNATURE_BYTES);
+  await appendFile(path, signStatement(statementOf(pack), key));
+  return pack;
 }
 
 /** Packs every file of each model's folder. */

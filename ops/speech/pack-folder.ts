@@ -1,4 +1,4 @@
-/** A node's unpacked speech packs. The panel writes them, and the host service links the one in use. */
+/** A node's unpacked speech packs. The panel writes them, and the host service tests them and links the one in use. */
 import { appendFile, chmod, mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { ifMissing, replaceFile, syncPath } from '#cluster/base/durable-file.js';
@@ -6,10 +6,11 @@ import { describeErrorChain } from '#cluster/base/errors.js';
 import { hashFile } from '#cluster/base/sha256.js';
 import { writeSetting } from '#firmware-config/load/recogniser-setting.js';
 import { packFiles } from '#firmware-config/paths/speech-files.js';
-import { checkModel } from './check-model.js';
+import { readReleaseKeys } from '../release/signature.js';
 import { speechSetupErrors } from './errors.js';
 import { requireSpace } from './model-folder.js';
 import {
+  isPackSigned,
   openPackFile,
   PACK_BYTES_MAX,
   readChunk,
@@ -21,9 +22,10 @@ import {
 
 export interface PackPaths {
   readonly folder: string;
-  /** The pack that came with the machine's image, if it exists. */
+  /** The pack that came with the machine's image, if it exists. Root has put it there, so it needs no signature. */
   readonly bundled: string;
-  /** The folder that contains `artefacts`. */
+  /** The folders of the release keys. */
+  readonly config: string;
   readonly wardline: string;
 }
 
@@ -61,9 +63,15 @@ export class PackFolder {
     await appendFile(this.#upload, chunk);
   }
 
-  /** @throws Error with the reason. */
-  openUpload(): Promise<PackFile> {
-    return openPackFile(this.#upload);
+  /** The only way to an upload, so that nothing is unpacked from one without a signature. @throws Error with the reason. */
+  async openUpload(): Promise<PackFile> {
+    const file = await openPackFile(this.#upload);
+    if (!(await this.isSigned(file.pack))) throw speechSetupErrors.SPEECH_PACK_UNSIGNED();
+    return file;
+  }
+
+  async isSigned(pack: Pack): Promise<boolean> {
+    return isPackSigned(pack, await readReleaseKeys(this.#paths));
   }
 
   removeUpload(): Promise<void> {
@@ -72,12 +80,15 @@ export class PackFolder {
 
   /** Lists the complete pack files on this machine. */
   async listOffers(): Promise<readonly OfferedPack[]> {
-    const open = (origin: OfferedPack['origin'], path: string): Promise<OfferedPack[]> =>
-      openPackFile(path).then(
+    const open = (origin: OfferedPack['origin'], opening: Promise<PackFile>): Promise<OfferedPack[]> =>
+      opening.then(
         (file) => [{ ...file, origin }],
         () => [],
       );
-    return [...(await open('uploaded', this.#upload)), ...(await open('bundled', this.#paths.bundled))];
+    return [
+      ...(await open('uploaded', this.openUpload())),
+      ...(await open('bundled', openPackFile(this.#paths.bundled))),
+    ];
   }
 
   read(id: string, path: string, offset: number): Promise<Buffer> {
@@ -122,12 +133,9 @@ export class PackFolder {
     return true;
   }
 
-  /**
-   * Writes the settings of the recogniser and the encoder, and tests both.
-   * @throws Error with the reason.
-   */
-  async prove({ id, models, files }: Pack): Promise<void> {
-    const { folder, wardline } = this.#paths;
+  /** Writes the settings of the recogniser and the encoder. */
+  async writeSettings({ id, models, files }: Pack): Promise<void> {
+    const { folder } = this.#paths;
     const { recogniser, encoder } = packFiles(folder, id);
     const checksumsOf = (part: string): Record<string, string> =>
       Object.fromEntries(
@@ -146,8 +154,6 @@ export class PackFolder {
     // The path is relative, and must also hold from the link in the neighbouring folder.
     const setting = { folder: `../${basename(folder)}/${id}/encoder`, checksums: checksumsOf('encoder') };
     await replaceFile(encoder, JSON.stringify(setting), { mode: 0o644 });
-    await checkModel(wardline, 'speech', recogniser).catch(refuseAs('SPEECH_PACK_TEST_FAILED'));
-    await checkModel(wardline, 'triage-model', encoder).catch(refuseAs('SPEECH_PACK_TEST_FAILED'));
   }
 
   async keepOnly(ids: readonly (string | null | undefined)[]): Promise<void> {

@@ -1,12 +1,11 @@
 /** The files of an upgrade on one machine. Both releases read them, so their formats must stay compatible. */
 import { readlink } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { findFileText } from '#cluster/base/durable-file.js';
 import type { UpgradeRequest } from '#cluster/contracts/upgrade.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { StateFile } from '../membership/state-files.js';
-import { compareVersions, RELEASE_KEYS_FILE } from '../release/release.js';
-import { findSignedVersion, parseReleaseKeys } from '../release/signature.js';
+import { compareVersions } from '../release/release.js';
+import { findSignedVersion, readReleaseKeys } from '../release/signature.js';
 import { upgradeErrors } from './errors.js';
 
 /**
@@ -32,11 +31,7 @@ export async function verifyPackage(
   path: string,
   { mayBeOlder = false } = {},
 ): Promise<string> {
-  const keys = parseReleaseKeys(
-    (await findFileText(`${node.paths.config}/${RELEASE_KEYS_FILE}`)) ??
-      (await findFileText(`${node.paths.wardline}/${RELEASE_KEYS_FILE}`)) ??
-      '',
-  );
+  const keys = await readReleaseKeys(node.paths);
   if (keys.length === 0) throw upgradeErrors.UPGRADE_NO_KEY();
   const version = await findSignedVersion(path, keys);
   if (version === undefined) throw upgradeErrors.UPGRADE_BAD_SIGNATURE();

@@ -12,7 +12,7 @@ import { DEMO_PHONE_FLAG } from '#cluster/contracts/demo-phone.js';
 import { HL7_PORTS } from '#cluster/schema/hl7-ports.js';
 import { BUNDLED_PACK } from '#firmware-config/paths/speech-files.js';
 import type { GoLiveResult } from '#ops/drill/go-live-contract.js';
-import { readChunk, writePackFile } from '#ops/speech/pack-file.js';
+import { readChunk, signPackFile, writePackFile } from '#ops/speech/pack-file.js';
 import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import type { DemoHisContract } from '#ops/tooling/lab/his/his-contract.js';
 import { demoInterface } from '#ops/tooling/lab/his/lab-his.js';
@@ -32,6 +32,7 @@ import {
 } from '#test/support/containers/container-site.js';
 import type { Container } from '#test/support/containers/container.js';
 import { ANSWERS, Operator, PARTNER, SLOW } from '#test/support/containers/operator.js';
+import { SIGNING_KEY } from '#test/support/containers/package-cache.js';
 import { startCarrier } from '#test/support/containers/telephones.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { RunningProgram } from '#test/support/running-program.js';
@@ -230,6 +231,7 @@ spec('a site with the speech pack and no network', { deadlineMs: 400_000 }, (it,
       file,
       (['recogniser', 'encoder'] as const).map((part) => ({ part, folder, name: 'bad', licence: '-' })),
     );
+    await signPackFile(file, SIGNING_KEY);
     await operator.call('PUT /api/speech/pack/upload', {
       offset: 0,
       base64: (await readChunk(file, 0)).toString('base64'),

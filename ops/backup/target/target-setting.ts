@@ -100,10 +100,7 @@ function connect(services: SettingServices, location: TargetLocation): Target {
  * @returns The days for which it locks new objects.
  * @throws BACKUP_TARGET_FAILED, PANEL_BAD_REQUEST
  */
-export async function checkLocation(
-  services: SettingServices,
-  location: TargetLocation,
-): Promise<number | null> {
+async function checkLocation(services: SettingServices, location: TargetLocation): Promise<number | null> {
   const lockDays = await connect(services, location).probe();
   if (location.kind === 's3' && lockDays === null)
     throw badField('bucket', 'the bucket locks nothing', backupHints.objectLock.en);

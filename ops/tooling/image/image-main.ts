@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import { RealClock } from '#cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { buildPackage } from '../package/build-package.js';
-import { readSigningKey } from '../package/signing-key.js';
+import { readSigningKey } from '../../release/signing-key.js';
 import { IMAGE_KINDS, ImageBuilder, type ImageKind } from './build-image.js';
 import { imageErrors } from './errors.js';
 import { obtainImagePack } from './image-pack.js';
@@ -53,6 +53,7 @@ try {
   const { file: speechPack, summary } = await obtainImagePack(
     given === undefined || given === 'none' ? given : resolve(process.env['INIT_CWD'] ?? '.', given),
     { wardline: project, hub: process.env['HF_ENDPOINT'], print: report, clock },
+    signingKey,
   );
   const images = await new ImageBuilder({
     project,

@@ -1,8 +1,8 @@
 /** Decides which speech pack goes into the images. */
-import { createHash } from 'node:crypto';
+import { createHash, type KeyObject } from 'node:crypto';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { InstallOptions } from '../../speech/install-recogniser.js';
-import { describePack, openPackFile, type Pack } from '../../speech/pack-file.js';
+import { describePack, openPackFile, signPackFile, type Pack } from '../../speech/pack-file.js';
 import { buildPack } from '../../triage/build-pack.js';
 import { imageErrors } from './errors.js';
 
@@ -38,16 +38,19 @@ function without(reason: string): ImagePack {
 
 /**
  * @param given A pack file, or `none`. Without it a pack is made from the hub, and a failure does not stop the build.
+ * @param signingKey Signs a pack that is made here, so that it can also be uploaded.
  * @throws IMAGE_BAD_OPTION
  */
 export async function obtainImagePack(
   given: string | undefined,
   options: Omit<InstallOptions, 'settingFile'>,
+  signingKey?: KeyObject,
 ): Promise<ImagePack> {
   if (given === 'none') return without('it was left out on request');
   const file = given ?? `${options.wardline}/artefacts/image/speech.pack`;
   try {
     const pack = await (given === undefined ? buildPack(file, {}, options) : verify(file));
+    if (given === undefined && signingKey !== undefined) await signPackFile(file, signingKey);
     return { file, summary: `speech pack included: ${describePack(pack)}, from ${file}` };
   } catch (error) {
     const problem = describeErrorChain(error);

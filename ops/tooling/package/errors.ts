@@ -31,9 +31,4 @@ export const packageErrors = defineErrors({
       'Add --sign with the release key. Create one with "openssl genpkey -algorithm ed25519 -out FILE".',
     retryable: false,
   },
-  PACKAGE_BAD_KEY: {
-    message: '--sign: {path} is not an unencrypted Ed25519 private key in PEM',
-    action: 'Create one with "openssl genpkey -algorithm ed25519 -out FILE".',
-    retryable: false,
-  },
 });

@@ -16,7 +16,7 @@ import { buildPackage } from './build-package.js';
 import { packageErrors } from './errors.js';
 import { downloadNode, downloadRqlite } from './makers.js';
 import type { PinnedArchive } from './runtimes.js';
-import { readSigningKey } from './signing-key.js';
+import { readSigningKey } from '../../release/signing-key.js';
 
 function findArchive(
   option: string,

@@ -14,12 +14,12 @@ spec('the speech pack in the panel', { deadlineMs: 120_000 }, (it) => {
   it('is uploaded, installed, tried and declined', async (t) => {
     const { client: database } = await startRqlited(t);
     await applyMigrations(database, { nowWallMs: Date.now(), deadlineMs: 30_000 });
-    const { speechPacks, useSpeech } = makePackNode(t);
+    const { speechPacks, testSpeechPack, useSpeech } = makePackNode(t);
     const prompts = { ...NO_PROMPTS, speak: async () => ({ wav: Buffer.alloc(800), readings: [] }) };
     const pages = await PagesBrowser.open({ roles: ['operations'], database, speechPacks, prompts });
     t.defer(() => pages.close());
     const { page, panel } = pages;
-    panel.answers.set('useSpeech', useSpeech);
+    panel.answers.set('useSpeech', useSpeech).set('testSpeechPack', testSpeechPack);
     panel.answers.set('testSpeech', { heard: '孩子今天胸痛', isEmergency: true, ms: 900 });
     panel.answers.set('status', {
       ...(EMPTY_CONTROL['status'] as object),
@@ -37,6 +37,7 @@ spec('the speech pack in the panel', { deadlineMs: 120_000 }, (it) => {
     const pack = await makePack(t, 'whisper-small');
     for (const [file, reason] of [
       [Buffer.from('something else'), '不是适用于本版本的语音包'],
+      [await makePack(t, 'own', 'minilm', null), '请向供应商索取已签名的语音包'],
       [pack.subarray(0, -1), '文件不完整或已损坏'],
     ] as const) {
       await upload(file);

@@ -5,6 +5,7 @@ import { applyMigrations } from '#cluster/store/migrations.js';
 import { saveProgress } from '#ops/backup/target/target-status.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { approvePending } from '#test/support/panel/approve-pending.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
@@ -45,20 +46,16 @@ spec('the backup target in the browser', { deadlineMs: 120_000 }, (it) => {
     await page.fill('#share', '//nas.example/backup');
     await page.fill('#username', 'wardline');
     await page.fill('#password', 'secret');
+    await Promise.all([page.waitForResponse((one) => one.status() === 409), click('Save')]);
+    await approvePending(panel);
     await click('Save');
     await see('gets no usable answer');
     await page.getByRole('dialog').getByText('Folder', { exact: true }).click();
     await page.fill('#folder', share);
-    await click('Save');
+    await Promise.all([page.waitForResponse((one) => one.status() === 409), click('Save')]);
     await page.locator('.ant-modal .ant-alert').waitFor();
     await shoot('backup-target-form');
-    const { approvalId } = panel.identity.options.cache.approvals[0]!;
-    await panel.server.inject({
-      method: 'POST',
-      url: `/api/approvals/${approvalId}/decision`,
-      headers: panel.headers(await panel.logIn(['dutyManager'])),
-      payload: { decision: 'approve' },
-    });
+    await approvePending(panel);
     await click('Save');
     await see('The first copy is starting');
 

@@ -1,6 +1,7 @@
 /** The sections for syslog, SNMP and the end of support, against an in-memory panel. */
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { approvePending } from '#test/support/panel/approve-pending.js';
 import { assert, spec } from '#test/support/spec.js';
 import { openEmptyStore } from '#test/support/store/test-tables.js';
 
@@ -31,7 +32,10 @@ spec('syslog, SNMP and the end of support in the browser', { deadlineMs: 120_000
     }
 
     await page.getByRole('button', { name: '设置日志服务器' }).click();
-    await page.getByRole('button', { name: '测试并保存' }).click();
+    const save = () => page.getByRole('button', { name: '测试并保存' }).click();
+    await Promise.all([page.waitForResponse('**/api/monitoring/syslog'), save()]);
+    await approvePending(panel);
+    await save();
     await page.getByText('请检查地址、端口和防火墙').first().waitFor();
     await page.click('.ant-modal-close');
 

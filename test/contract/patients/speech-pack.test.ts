@@ -1,14 +1,17 @@
 /** Installing and copying a speech pack, with a real store and files. test/interop/speech-pack.test.ts has real models. */
+import { generateKeyPairSync } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { describeSetting, readSetting } from '#firmware-config/load/recogniser-setting.js';
+import { signPackage } from '#ops/release/signature.js';
+import { openPackFile } from '#ops/speech/pack-file.js';
 import { approvePending } from '#test/support/panel/approve-pending.js';
 import { exampleSpeechStatus } from '#test/support/panel/example-speech.js';
 import { EMPTY_CONTROL, panelWith, sendAsPeer, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
-import { makePack, makePackNode } from '#test/support/speech/fake-pack.js';
+import { makePack, makePackNode, VENDOR } from '#test/support/speech/fake-pack.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const CHUNK_BYTES = 500_000;
@@ -50,7 +53,7 @@ spec('the speech pack', { deadlineMs: 60_000 }, (it, before) => {
       });
       panels.set(nodeId, panel);
       t.defer(() => panel.server.close());
-      panel.answers.set('useSpeech', node.useSpeech);
+      panel.answers.set('useSpeech', node.useSpeech).set('testSpeechPack', node.testSpeechPack);
       await panel.server.ready();
       const headers = panel.headers(await panel.logIn(['operations']));
       const call = async (method: 'GET' | 'PUT' | 'POST', path: string, payload?: object) =>
@@ -130,7 +133,7 @@ spec('the speech pack', { deadlineMs: 60_000 }, (it, before) => {
       [Buffer.concat([pack, Buffer.of(0)]), /bytes instead of/],
       [Buffer.from(pack.toString().replace('Apache', 'Apachf')), /list of files is damaged/],
       [
-        Buffer.concat([pack.subarray(0, -1), Buffer.of(0)]),
+        Buffer.from(pack).fill(0, pack.length - 100, pack.length - 99),
         /SPEECH_PACK_DAMAGED.*encoder\/weights is damaged/,
       ],
       ...['../../speech/engine.json', '/etc/passwd', 'encoder/..', 'other/file', 'recogniser/weights'].map(
@@ -150,6 +153,44 @@ spec('the speech pack', { deadlineMs: 60_000 }, (it, before) => {
       audited.map(({ outcome }) => outcome),
       ['done', 'refused', 'refused', 'refused'],
     );
+  });
+
+  it('is refused before anything is unpacked, unless a release key has signed it as a pack', async (t) => {
+    const { a } = await openSite(t);
+    const [signed, unsigned] = [await makePack(t, 'good'), await makePack(t, 'evil', 'minilm', null)];
+    const asPackage = `${a.data}/package`;
+    writeFileSync(asPackage, unsigned);
+    await signPackage(asPackage, '9.0', VENDOR.privateKey);
+    for (const file of [
+      unsigned,
+      await makePack(t, 'evil', 'minilm', generateKeyPairSync('ed25519').privateKey),
+      Buffer.concat([unsigned, signed.subarray(-86)]),
+      Buffer.concat([unsigned, Buffer.from(/9\.0 (\S{86}) *$/.exec(readFileSync(asPackage, 'utf8'))![1]!)]),
+    ]) {
+      assert.match(await a.install(file), 'SPEECH_PACK_UNSIGNED');
+      // A client can leave out the request that checks the upload.
+      writeFileSync(`${a.data}/speech-packs/upload`, file);
+      const { id } = (await openPackFile(`${a.data}/speech-packs/upload`)).pack;
+      assert.match(await a.call('POST', 'pack', { id }), 'PANEL_NOT_FOUND');
+    }
+    assert.equal(
+      [a.listPacks(), a.panel.commands.filter(({ method }) => method === 'testSpeechPack')],
+      [[], []],
+    );
+    assert.match(await a.install(signed), '"isUnsigned":false');
+  });
+
+  it('stays in use and reaches new nodes if it was installed without a signature, until it is signed', async (t) => {
+    const { a, add } = await openSite(t);
+    writeFileSync(`${a.data}/bundled`, await makePack(t, 'old', 'minilm', null));
+    await a.follow();
+    await a.follow();
+    const b = await add('b');
+    await b.follow();
+    assert.is(await b.model(), 'old');
+    assert.match(await b.call('GET', 'pack'), '"isUnsigned":true');
+    assert.match(await b.install(await makePack(t, 'old')), '"isUnsigned":false');
+    assert.equal(b.actions, ['restart']);
   });
 
   it('keeps the old pack and raises an alarm while a copy is cut off, and then continues it', async (t) => {

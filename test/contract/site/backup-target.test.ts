@@ -79,7 +79,10 @@ spec('the backup target in the panel', { deadlineMs: 60_000 }, (it) => {
     await approve();
     assert.is((await send('PUT', location)).statusCode, 200);
     assert.match((await send('PUT', { kind: 'nfs', share: '127.0.0.9:/a' })).body, 'OUTBOUND_REFUSED');
-    assert.match((await send('PUT', { kind: 'nfs', share: 'nas.example:/a' })).body, 'no usable answer');
+    const share = { kind: 'nfs', share: 'nas.example:/a' };
+    assert.match((await send('PUT', share)).body, 'PANEL_APPROVAL_REQUIRED');
+    await approve();
+    assert.match((await send('PUT', share)).body, 'no usable answer');
     assert.match((await send('DELETE')).body, 'PANEL_APPROVAL_REQUIRED');
     assert.equal((await send('GET')).json<TargetView>().location, location);
     await approve();

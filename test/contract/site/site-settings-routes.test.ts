@@ -45,7 +45,14 @@ async function open(t: TestContext, role: string, url: string, setup?: PanelSetu
     const { error } = response.json<{ error?: ErrorBody }>();
     return error?.fields?.[0]?.path ?? error?.code ?? 'done';
   };
-  return { ...hosts, panel, headers, send };
+  /** Repeats a request that needs an approval once it has one. */
+  const sendApproved = async (payload: object, host?: string): Promise<string> => {
+    const result = await send(payload, host);
+    if (result !== ASKED) return result;
+    await approvePending(panel);
+    return send(payload, host);
+  };
+  return { ...hosts, panel, headers, send, sendApproved };
 }
 
 /** Runs the job once, and returns the titles of its alarms. */
@@ -77,7 +84,11 @@ spec('site-wide settings in the panel', { deadlineMs: 60_000 }, (it) => {
   });
 
   it('test a directory, and then let its users log in on the other node', async (t) => {
-    const { panel, b, headers, send, settle } = await open(t, 'securityAdministrator', '/api/sign-in/ldap');
+    const { panel, b, headers, send, sendApproved, settle } = await open(
+      t,
+      'securityAdministrator',
+      '/api/sign-in/ldap',
+    );
     const { settings } = await startSlapd(t);
     const body = enterLdap(settings);
     const group = body.groups[1]!;
@@ -92,13 +103,11 @@ spec('site-wide settings in the panel', { deadlineMs: 60_000 }, (it) => {
       [{ groups: [{ ...group, roles: ['dutyManager'] }] }, 'groups.0.roles.0'],
       [{ nameAttribute: 'mail' }, 'testUser'],
       [{ testUser: 'zhao' }, 'testUser'],
-      [{}, ASKED],
     ] as const)
-      assert.is(await send({ ...body, ...change }), field, JSON.stringify(change));
+      assert.is(await sendApproved({ ...body, ...change }), field, JSON.stringify(change));
     assert.ok(panel.store.entries.some(({ action }) => action === 'outboundRefused'));
-    await approvePending(panel);
     assert.is(await send({ ...body, groups: body.groups.with(1, { ...group, roles: ['auditor'] }) }), ASKED);
-    assert.is(await send(body), 'done');
+    assert.is(await send(body), 'done', 'a failed test leaves the approval usable');
     await settle();
     const files = panelFiles(b.node).signIn;
     const { ldap } = await readSignIn(files, {}, log);
@@ -117,7 +126,7 @@ spec('site-wide settings in the panel', { deadlineMs: 60_000 }, (it) => {
   });
 
   it('test an OpenID provider, and start without one whose file is damaged', async (t) => {
-    const { panel, b, send, settle } = await open(t, 'securityAdministrator', '/api/sign-in/oidc');
+    const { b, sendApproved: send, settle } = await open(t, 'securityAdministrator', '/api/sign-in/oidc');
     const { settings } = await startOidcProvider(t);
     const [body, files] = [enterOidc(settings), panelFiles(b.node).signIn];
     assert.is((await readSignIn(files, { oidc: settings }, log)).oidc, settings);
@@ -125,8 +134,6 @@ spec('site-wide settings in the panel', { deadlineMs: 60_000 }, (it) => {
     assert.is(await send({ ...body, ca: undefined }), 'issuer');
     assert.is(await send({ ...body, secret: 'wrong' }), 'secret');
     assert.is(await send(body, 'unregistered.example'), 'clientId');
-    assert.is(await send(body), ASKED);
-    await approvePending(panel);
     assert.is(await send(body), 'done');
     await settle();
     assert.is((await readSignIn(files, {}, log)).oidc?.issuer, body.issuer);

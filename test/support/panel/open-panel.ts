@@ -516,7 +516,8 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     }),
     storageFolders: storageFolders({ data: setup.dataFolder ?? NO_FOLDER }),
     speechPacks:
-      setup.speechPacks ?? new PackFolder({ folder: NO_FOLDER, bundled: NO_FOLDER, wardline: NO_FOLDER }),
+      setup.speechPacks ??
+      new PackFolder({ folder: NO_FOLDER, bundled: NO_FOLDER, config: NO_FOLDER, wardline: NO_FOLDER }),
     attachmentFolder: setup.attachmentFolder ?? NO_FOLDER,
     store: new Store(database, clock),
     seals,

@@ -23,8 +23,9 @@ export function identityCases(it: Define, get: () => AppliancePair): void {
   async function change(
     view: 'GET /api/certificates' | 'GET /api/sign-in',
     request: () => Promise<unknown>,
+    { isApproved = false } = {},
   ): Promise<void> {
-    await get().approved(request);
+    await (isApproved ? request() : get().approved(request));
     const isLive = async () => {
       const { waiting } = (await get().operator.call(view)).rollout;
       return waiting.length === 0 || notYet(waiting);
@@ -136,12 +137,15 @@ export function identityCases(it: Define, get: () => AppliancePair): void {
     const server = site.publish(t, Number(new URL(settings.servers[0]!).port)).replace('http', 'ldaps');
     const body = { ...enterLdap(settings), servers: [server] };
     const putWrong = () => operator.call('PUT /api/sign-in/ldap', { ...body, secret: 'wrong' });
+    await assertRejects(get().approved(putWrong), /"error"/);
     await waitFor(
       'the directory answers',
       () => assertRejects(putWrong(), /refused the reader/).then(() => true),
       SLOW,
     );
-    await change('GET /api/sign-in', () => operator.call('PUT /api/sign-in/ldap', body));
+    await change('GET /api/sign-in', () => operator.call('PUT /api/sign-in/ldap', body), {
+      isApproved: true,
+    });
     const logIn = async (name: string, password: string) =>
       (await visitPartner()).call('POST /api/session', { name, password });
     await logIn('wang', 'right of wang');
@@ -158,12 +162,15 @@ export function identityCases(it: Define, get: () => AppliancePair): void {
     site.publish(t, Number(new URL(settings.issuer).port));
     const body = enterOidc(settings);
     const putWrong = () => operator.call('PUT /api/sign-in/oidc', { ...body, secret: 'wrong' });
+    await assertRejects(get().approved(putWrong), /"error"/);
     await waitFor(
       'the provider answers',
       () => assertRejects(putWrong(), /refused the client/).then(() => true),
       SLOW,
     );
-    await change('GET /api/sign-in', () => operator.call('PUT /api/sign-in/oidc', body));
+    await change('GET /api/sign-in', () => operator.call('PUT /api/sign-in/oidc', body), {
+      isApproved: true,
+    });
     assert.match((await (await visitPartner()).call('POST /api/session/sso')).url, settings.issuer);
   });
 }

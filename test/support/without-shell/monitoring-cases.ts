@@ -52,7 +52,7 @@ export function monitoringCases(it: Define, get: () => AppliancePair): void {
     const rsyslog = start();
     await untilMatch(() => site.runInRouter(['ss', '-ltn']), /:6514 /);
     await assertRejects(
-      operator.call('PUT /api/monitoring/syslog', { ...server, caCertificate: '' }),
+      approved(() => operator.call('PUT /api/monitoring/syslog', { ...server, caCertificate: '' })),
       /"caCertificate"/,
     );
     await approved(() => operator.call('PUT /api/monitoring/syslog', server));

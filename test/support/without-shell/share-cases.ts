@@ -14,12 +14,12 @@ export function shareCases(it: Define, get: () => AppliancePair): void {
     await Promise.all([a, b].map(connectToNas));
     const location = { kind: 'smb', share: `//${ROUTER_ADDRESS}/backup`, username: 'wardline' };
     const save = (password = 'right') => operator.call('PUT /api/backup-target', { ...location, password });
-    await assertRejects(save(), /no usable answer/);
+    await assertRejects(approved(save), /no usable answer/);
     site.publish(t, 445);
     await waitFor('the password is refused', () => assertRejects(save('wrong'), /"path":"password"/), SLOW);
     await assertRejects(save(), /cannot write/);
     await chmod(nas, 0o777);
-    await approved(save);
+    await save();
     assert.is((await readdir(nas)).length, 1);
     assert.match(await b.run('ps -eo user,args'), /^nobody .*share\.js/m);
     assert.not.match(await b.run('findmnt'), /\/nas/);
@@ -27,8 +27,10 @@ export function shareCases(it: Define, get: () => AppliancePair): void {
     const signal = (name: string) => a.run(`systemctl kill --signal=${name} 'wardline-share-*'`);
     await signal('STOP');
     try {
+      await assertRejects(approved(save), /does not respond/);
       // More requests than the panel has I/O threads.
-      await Promise.all(Array.from({ length: 5 }, () => assertRejects(save(), /does not respond/)));
+      const list = () => operator.call('GET /api/backup-target/backups');
+      for (let count = 0; count < 5; count++) list().catch(() => undefined);
       await operator.call('GET /api/backups');
       assert.equal((await operator.call('GET /api/backup-target')).location, location);
     } finally {

@@ -73,7 +73,7 @@ spec('installing a speech model', (it) => {
     const { file: none, summary } = await obtainImagePack(undefined, options);
     assert.match(summary, /^NO SPEECH PACK.*whisper-small.*403[^]*--speech-pack FILE/);
     assert.equal([none, readdirSync(`${wardline}/artefacts/image`)], [undefined, []]);
-    const [file, pack] = [`${wardline}/speech.pack`, await makePack(t, 'whisper-small')];
+    const [file, pack] = [`${wardline}/speech.pack`, await makePack(t, 'whisper-small', 'minilm', null)];
     writeFileSync(file, pack);
     assert.is((await obtainImagePack(file, options)).file, file);
     writeFileSync(file, pack.fill(0, pack.length - 1));

@@ -94,6 +94,10 @@ export const messages = {
     zh: '语义模型：{name}（许可：{licence}）',
   },
   'speechPack.identity': { en: '{size} · Fingerprint {id}', zh: '{size} · 指纹 {id}' },
+  'speechPack.unsigned': {
+    en: 'This pack has no signature of a release key. It stays in use, but cannot be uploaded again. Ask the vendor for a signed one.',
+    zh: '该语音包没有发布密钥的签名。它会继续使用，但不能再次上传。请向供应商索取已签名的语音包。',
+  },
   'speechPack.origin.uploaded': { en: 'Uploaded pack', zh: '已上传的语音包' },
   'speechPack.origin.bundled': { en: 'Pack from the installation image', zh: '安装镜像自带的语音包' },
   'speechPack.upload': { en: 'Upload a speech pack', zh: '上传语音包' },

@@ -115,7 +115,7 @@ export class PackKeeper {
       if (damaged !== undefined)
         throw speechSetupErrors.SPEECH_PACK_DAMAGED({ problem: `${damaged.path} is damaged` });
       report({ id, state: 'testing', percent: 100 });
-      await speechPacks.prove(pack);
+      await this.#test(pack);
       // The image's pack must not replace one that a person has chosen meanwhile.
       await this.#save(
         (choice) => (actor === CONSOLE_ACTOR ? { pack, ...choice } : { ...choice, pack }),
@@ -131,6 +131,17 @@ export class PackKeeper {
       context.audit(actor, 'speechPackInstalled', subject, 'refused', {});
     }
     this.#attemptedMs = clock.monotonicMs();
+  }
+
+  /** The host service runs the test, because a child of this process could read the site's keys. */
+  async #test(pack: Pack): Promise<void> {
+    const { commands, speechPacks } = this.#parts;
+    await speechPacks.writeSettings(pack);
+    for (;;) {
+      const { isOver, problem } = await commands.ask('host', 'testSpeechPack', { packId: pack.id });
+      if (problem !== undefined) throw speechSetupErrors.SPEECH_PACK_TEST_FAILED({ problem });
+      if (isOver) return;
+    }
   }
 
   /** A replica may be days behind, and must not turn speech off. So the leader confirms each change. */
@@ -186,13 +197,13 @@ export class PackKeeper {
   }
 
   async #obtain(pack: Pack, isInUse: boolean): Promise<void> {
-    const { speechPacks, clock } = this.#parts;
+    const { clock } = this.#parts;
     const { id } = pack;
     const report = (progress: PackProgress): void => void (this.progress = progress);
     try {
       if ((await this.#fetch(pack, await this.#listSources(id), report)) === undefined) {
         report({ id, state: 'testing', percent: 100 });
-        if (!isInUse) await speechPacks.prove(pack);
+        if (!isInUse) await this.#test(pack);
         report({ id, state: 'installed', percent: 100 });
       } else report({ id, state: 'waiting', percent: 0 });
     } catch (error) {

@@ -40,6 +40,7 @@ async function readPackView(parts: Parts, keeper: PackKeeper): Promise<SpeechPac
   });
   return {
     pack: pack === undefined ? null : viewOf(pack),
+    isUnsigned: pack !== undefined && !(await speechPacks.isSigned(pack)),
     isDeclined,
     nodes: await Promise.all(nodes),
     offers: (await speechPacks.listOffers())
@@ -81,7 +82,7 @@ export const packRoutes = {
     },
   }),
   'POST /api/speech/pack/upload/finish': route({
-    summary: 'Check the format and length of the uploaded speech pack; installs nothing; audited',
+    summary: 'Check the format, length and signature of the uploaded speech pack; installs nothing; audited',
     access: OPERATOR_ROLES,
     response: Type.Object({ id: Type.String() }),
     async handle({ parts, keeper, audit }) {

@@ -82,6 +82,9 @@ export type PackProgress = Frozen<Static<typeof PackProgress>>;
 
 export const SpeechPackView = Type.Object({
   pack: nullable(PackView),
+  isUnsigned: Type.Boolean({
+    description: 'No release key has signed the pack. It came with the image or an earlier release.',
+  }),
   isDeclined: Type.Boolean(),
   nodes: Type.Array(Type.Object({ nodeId: Type.String(), progress: nullable(PackProgress) })),
   offers: Type.Array(Type.Object({ origin: Type.Enum(['uploaded', 'bundled']), pack: PackView })),

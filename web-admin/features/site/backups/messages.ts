@@ -217,12 +217,12 @@ export const messages = {
   'backupTarget.kind.nfs': { en: 'NFS share', zh: 'NFS 共享' },
   'backupTarget.share': { en: 'Share', zh: '共享路径' },
   'backupTarget.smbHelp': {
-    en: 'Saving first tests the share from every running node.',
-    zh: '保存前会先从每个运行中的节点测试该共享。',
+    en: 'Once it is approved, saving tests the share from every running node.',
+    zh: '获批后再次保存时，会先从每个运行中的节点测试该共享。',
   },
   'backupTarget.nfsHelp': {
-    en: 'Export it to every full node, writable for user 65534 (nobody). Saving first tests it from every running node.',
-    zh: '请向每个业务节点和灾备节点导出该目录，并允许用户 65534 写入。保存前会先从每个运行中的节点测试。',
+    en: 'Export it to every full node, writable for user 65534 (nobody). Once it is approved, saving tests it from every running node.',
+    zh: '请向每个业务节点和灾备节点导出该目录，并允许用户 65534 写入。获批后再次保存时，会先从每个运行中的节点测试。',
   },
   'backupTarget.username': { en: 'Username', zh: '用户名' },
   'backupTarget.password': { en: 'Password', zh: '密码' },

@@ -11,7 +11,6 @@ import { listTargetBackups } from '#ops/backup/target/store-objects.js';
 import { rebuildPlan, targetCheckPlan } from '#ops/backup/target/target-plans.js';
 import type { TargetServices } from '#ops/backup/target/target-services.js';
 import {
-  checkLocation,
   describeLocation,
   findSetting,
   getTarget,
@@ -122,14 +121,12 @@ export const targetRoutes = {
     async handle({ parts, identity, services, account, body, audit }) {
       const location = parseLocation(body, (await findSetting(services, 'latest'))?.location);
       if (location.kind === 's3') await checkDestinations(parts, account, { endpoint: location.endpoint });
-      if ('share' in location) {
-        await checkDestinations(parts, account, { share: serverOf(location) });
-        await checkShare(parts, services, location);
-      } else await checkLocation(services, location);
+      if ('share' in location) await checkDestinations(parts, account, { share: serverOf(location) });
       const subject = describeLocation(location);
-      await withApproval(identity, account, { kind: 'backupTarget', subject }, () =>
-        saveLocation(services, location),
-      );
+      await withApproval(identity, account, { kind: 'backupTarget', subject }, async () => {
+        if ('share' in location) await checkShare(parts, services, location);
+        await saveLocation(services, location);
+      });
       audit('backupTargetChanged', subject);
     },
   }),

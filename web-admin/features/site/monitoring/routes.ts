@@ -17,7 +17,6 @@ import { MonitoringView, SnmpInput, SyslogInput } from './schemas.js';
 
 const TEST_DEADLINE_MS = 5000;
 
-/** Sends a message without content, so it needs no approval. */
 async function testServer({ connector, settings, clock }: Parts, server: SyslogServer): Promise<void> {
   const send = syslogSender(connector, server, settings.node, TEST_DEADLINE_MS);
   try {
@@ -39,9 +38,13 @@ async function change(
   account: AccountRecord,
   setting: { readonly name: 'syslog' | 'snmp'; readonly value: object | null },
   approval: { readonly kind: 'changeSyslogSnmp' | 'stopSyslogSnmp'; readonly subject: string },
+  test?: () => Promise<void>,
 ): Promise<void> {
   await commands.ask('host', 'checkSetting', setting);
-  await withApproval(identity, account, approval, () => commands.ask('host', 'changeSetting', setting));
+  await withApproval(identity, account, approval, async () => {
+    await test?.();
+    await commands.ask('host', 'changeSetting', setting);
+  });
 }
 
 const route = routeWith<Parts>();
@@ -81,10 +84,11 @@ export const routes = {
       if (body.caCertificate.trim() !== '' && !(cas.length > 0 && cas.every(isCertificate)))
         throw badField('caCertificate', 'is not a certificate', hints.caCertificate.en);
       const value = { ...body, caCertificate: cas.join('') };
-      await testServer(parts, value);
       const trust = cas.map((ca) => `, CA SHA-256 ${new X509Certificate(ca).fingerprint256}`).join('');
       const subject = `Syslog ${value.host}:${String(value.port)}${trust}`;
-      await change(parts, account, { name: 'syslog', value }, { kind: 'changeSyslogSnmp', subject });
+      await change(parts, account, { name: 'syslog', value }, { kind: 'changeSyslogSnmp', subject }, () =>
+        testServer(parts, value),
+      );
       audit('syslogSnmpChanged', subject);
     },
   }),

@@ -105,8 +105,8 @@ export const messages = {
     zh: '依赖该证书的浏览器、话机和中继将出现警告或无法连接。',
   },
   'signIn.help': {
-    en: 'Use LDAP for Active Directory, and OpenID Connect for single sign-on. Each change is tested first, and needs a second person. The panel then restarts. Local accounts always keep working.',
-    zh: 'AD 域请使用 LDAP，统一身份认证（单点登录）请使用 OpenID Connect。每项变更都会先经过测试，并须另一人批准，随后管理面板会重启。本地账号始终可以登录。',
+    en: 'Use LDAP for Active Directory, and OpenID Connect for single sign-on. Each change needs a second person, and is tested after the approval. The panel then restarts. Local accounts always keep working.',
+    zh: 'AD 域请使用 LDAP，统一身份认证（单点登录）请使用 OpenID Connect。每项变更都须另一人批准，获批后先测试再生效，随后管理面板会重启。本地账号始终可以登录。',
   },
   'signIn.configure': { en: 'Configure', zh: '配置' },
   'signIn.turnOff': { en: 'Turn off', zh: '关闭此方式' },

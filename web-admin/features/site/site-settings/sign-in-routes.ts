@@ -56,11 +56,13 @@ async function save(
   { account, audit }: Pick<RouteRequest, 'account' | 'audit'>,
   name: Provider,
   value: Entered,
+  test: () => Promise<unknown>,
 ): Promise<void> {
   const subject = termsOf(name, value);
-  await withApproval(identity, account, { kind: 'changeSignIn', subject }, () =>
-    commands.ask('host', 'changeSetting', { name, value }),
-  );
+  await withApproval(identity, account, { kind: 'changeSignIn', subject }, async () => {
+    await test();
+    await commands.ask('host', 'changeSetting', { name, value });
+  });
   audit('signInChanged', PROVIDER_NAMES[name], { signIn: subject });
 }
 
@@ -91,8 +93,9 @@ export const signInRoutes = {
       const settings = await validate(parts, 'ldap', entered);
       for (const server of settings.servers)
         await checkDestinations(parts, account, { servers: ldapDestinationOf(server) });
-      await new LdapDirectory({ settings, connector, clock, log }).check(testUser);
-      await save(parts, { account, audit }, 'ldap', settings);
+      await save(parts, { account, audit }, 'ldap', settings, () =>
+        new LdapDirectory({ settings, connector, clock, log }).check(testUser),
+      );
     },
   }),
   'PUT /api/sign-in/oidc': route({
@@ -104,8 +107,9 @@ export const signInRoutes = {
     async handle({ parts, connector, request, account, body, audit }) {
       const settings = await validate(parts, 'oidc', body);
       await checkDestinations(parts, account, { issuer: settings.issuer });
-      await checkOidc(settings, connector, `https://${request.host}/`);
-      await save(parts, { account, audit }, 'oidc', settings);
+      await save(parts, { account, audit }, 'oidc', settings, () =>
+        checkOidc(settings, connector, `https://${request.host}/`),
+      );
     },
   }),
   'DELETE /api/sign-in/:provider': route({

@@ -193,6 +193,7 @@ export function PackCards({ canHear }: { readonly canHear: boolean }): ReactNode
               ) : (
                 <Models {...view.pack} />
               )}
+              {view.isUnsigned && <Alert type="info" showIcon title={t('speechPack.unsigned')} />}
               {view.nodes.map(({ nodeId, progress }) => (
                 <Step
                   key={nodeId}
