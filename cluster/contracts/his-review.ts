@@ -76,7 +76,11 @@ export type UnusableValue =
   | 'doctor'
   | 'entry'
   | 'field'
-  | 'reference';
+  | 'reference'
+  /** A request that was not sent, because its key did not identify the patient. */
+  | 'key'
+  /** A record that did not repeat the key of the request. */
+  | 'owner';
 
 /** How often an interface has sent an authority, or a value that could not be used. */
 export interface InputCount {
@@ -84,7 +88,8 @@ export interface InputCount {
   readonly kind: 'authority' | UnusableValue;
   /**
    * For an authority: PID-3.4 and PID-3.5 joined by `^`, or a FHIR identifier system. For an entry of a list: the field
-   * that made it unusable. For a mapped field: its name. For a FHIR reference: the type of its target.
+   * that made it unusable. For a mapped field: its name. For a FHIR reference: the type of its target. For a key or an
+   * owner: the operation.
    */
   readonly name: string;
   readonly count: number;

@@ -1,5 +1,6 @@
 /** What a HIS interface can do, and which features need that. A capability has the name of its operation. Pure. */
 import { OPERATION_NAMES, OPERATIONS, type OperationName } from './his-catalogue.js';
+import { findKeyGap, type KeyedOperation } from './his-keys.js';
 import type { InterfaceKind, InterfaceUse } from './interfaces.js';
 
 interface Described {
@@ -7,7 +8,7 @@ interface Described {
   readonly uses?: readonly InterfaceUse[];
   readonly inbound?: object;
   readonly outbound?: object;
-  readonly operations?: readonly { readonly name: OperationName }[];
+  readonly operations?: readonly KeyedOperation[];
 }
 
 /** A feature needs one capability from each of its groups. Different interfaces may supply them. */
@@ -27,7 +28,7 @@ const NEEDS = {
 export type HisFeatureName = keyof typeof NEEDS;
 export const HIS_FEATURES = Object.keys(NEEDS) as HisFeatureName[];
 
-/** A mapped operation counts only if Wardline makes use of it. */
+/** A mapped operation counts only if Wardline makes use of it, and it is not switched off. */
 export function capabilitiesOf(config: Described): readonly OperationName[] {
   const { kind, uses = [], inbound, outbound, operations = [] } = config;
   return OPERATION_NAMES.filter((name) => {
@@ -35,7 +36,11 @@ export function capabilitiesOf(config: Described): readonly OperationName[] {
     const isUsed = use !== undefined && uses.includes(use);
     if (mode === 'poll' && (kind === 'fhir' || kind === 'hl7')) return false;
     if (kind === 'fhir') return isUsed || (name === 'receiveEncounters' && uses.includes('encounters'));
-    if (kind !== 'hl7') return (isUsed || mode === 'event') && operations.some((one) => one.name === name);
+    if (kind !== 'hl7')
+      return (
+        (isUsed || mode === 'event') &&
+        operations.some((one) => one.name === name && findKeyGap(kind, one) === undefined)
+      );
     if (mode === 'event') return inbound !== undefined;
     return isUsed && outbound !== undefined && use !== 'reports' && use !== 'medication';
   });

@@ -47,12 +47,16 @@ const VISIT = {
   feeYuan: { en: 'Fee in yuan', zh: '挂号费（元）', type: 'yuan' },
 } satisfies Fields;
 
-/** In a query about one patient, these fields let Wardline refuse a record of another patient. */
+/** They say whose a record is. his-keys.ts decides which of them a query about one patient needs. */
 const SUBJECT = {
   patientId: { en: 'Patient ID', zh: '患者 ID', isIdentity: true },
   patientName: { en: "Patient's name", zh: '患者姓名', isIdentity: true },
 } satisfies Fields;
-/** In a list of many patients' records, they say whose each record is. */
+const ASKED = {
+  ...SUBJECT,
+  patientIdNumber: { en: "Patient's ID card number", zh: '患者身份证号', isIdentity: true },
+} satisfies Fields;
+/** For a list of many patients' records. */
 const OWNER = {
   ...SUBJECT,
   patientId: { ...SUBJECT.patientId, isRequired: true },
@@ -78,7 +82,13 @@ const RECORDS = {
   },
   appointment: { id: appointmentId, status, ...VISIT, queueNumber },
   /** The answer to a booking. What it leaves out is as in the slot. */
-  booking: { id: appointmentId, ...VISIT, start: { ...VISIT.start, isRequired: false }, queueNumber },
+  booking: {
+    id: appointmentId,
+    ...VISIT,
+    start: { ...VISIT.start, isRequired: false },
+    queueNumber,
+    ...SUBJECT,
+  },
   encounter: {
     id: { en: 'Stay or visit ID', zh: '住院或就诊流水号', isRequired: true },
     status,
@@ -111,7 +121,8 @@ const RECORDS = {
 export type RecordName = keyof typeof RECORDS;
 export type FieldName =
   | { [Name in RecordName]: keyof (typeof RECORDS)[Name] }[RecordName]
-  | keyof typeof OWNER;
+  | keyof typeof OWNER
+  | keyof typeof ASKED;
 
 export const STATUSES = {
   appointment: ['booked', 'confirmed', 'requested', 'cancelled', 'noShow', 'fulfilled'],
@@ -217,9 +228,7 @@ export function isList(name: OperationName): boolean {
 export function fieldsOf(name: OperationName): Fields {
   const { record, mode } = OPERATIONS[name];
   if (record === undefined) return {};
-  return record in STATUSES
-    ? { ...RECORDS[record], ...(mode === 'query' ? SUBJECT : OWNER) }
-    : RECORDS[record];
+  return record in STATUSES ? { ...RECORDS[record], ...(mode === 'query' ? ASKED : OWNER) } : RECORDS[record];
 }
 
 /** These reach patients inside approved SMS templates. */

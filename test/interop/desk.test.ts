@@ -119,7 +119,7 @@ async function startSoap(t: TestContext): Promise<Peer> {
     }),
     soapOperation('listAppointments', ['patientId'], {
       ...slots,
-      fields: { ...slots.fields, status: '@status' },
+      fields: { ...slots.fields, status: '@status', patientId: '@patient' },
       statuses: { booked: 'Booked', cancelled: 'Cancelled' },
     }),
     soapOperation('listSlots', [], slots),

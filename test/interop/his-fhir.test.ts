@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { Provider } from 'oidc-provider';
-import { FhirAdapter } from '#appliance/business/patients/connectors/fhir/fhir-adapter.js';
 import { INTERFACE_USES } from '#cluster/schema/interfaces.js';
 import { QUESTIONNAIRE_RECORD } from '#test/support/business/example-questionnaire.js';
 import {
@@ -14,6 +13,7 @@ import {
   NOW_WALL_MS,
   outcomeOf,
   PATIENT_ID_SYSTEM,
+  openFhirAdapter,
 } from '#test/support/business/web-adapters.js';
 import { startMedplum, validateFhir } from '#test/support/interop/fhir-peers.js';
 import { makeLoopbackCertificate } from '#test/support/panel/loopback-certificate.js';
@@ -109,7 +109,7 @@ async function open(
     ...changes,
   });
   const stored = (resourceType: string) => server.repository.searchResources({ resourceType });
-  return { ...server, config, stored, adapter: new FhirAdapter(config, createContext()) };
+  return { ...server, config, stored, adapter: openFhirAdapter(config, createContext()) };
 }
 
 spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
@@ -215,7 +215,7 @@ spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
     const [appointment] = await adapter.listAppointments(SIBLING, createExchange());
     assert.is(appointment?.status, 'booked');
     beforeUpdate = () =>
-      new FhirAdapter(config, createContext()).confirm(SIBLING, appointment!, createExchange());
+      openFhirAdapter(config, createContext()).confirm(SIBLING, appointment!, createExchange());
     assert.match(
       await outcomeOf(adapter.cancel(SIBLING, appointment!, createExchange())),
       /^refused.*HTTP 412/,
@@ -363,7 +363,7 @@ spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
         isSecretInBody: false,
         ...changes,
       };
-      const adapter = new FhirAdapter(
+      const adapter = openFhirAdapter(
         { ...config, oauth, secrets: { clientSecret: secret } },
         createContext(),
       );

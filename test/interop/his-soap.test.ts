@@ -43,7 +43,7 @@ class Platform(ServiceBase):
             notes.append(request.text)
             return answer('AA')
         if action in ('listReports', 'listMedication', 'listSlots'):
-            return answer('AA', f'<row id="1" time="2027-03-02 09:30" status="F" text={quoteattr(notes[-1])}/>')
+            return answer('AA', f'<row id="1" patient="P1" time="2027-03-02 09:30" status="F" text={quoteattr(notes[-1])}/>')
         if action == 'book': return answer('AA', f'<row id="A-{request.text}"/>')
         if action == 'confirm': raise Fault('Client.NoSuchAppointment', '葉珅弢')
         raise RuntimeError('the HIS is down')
@@ -62,9 +62,17 @@ const SLOT = { id: '1', startWallMs: Date.parse('2027-03-02T09:30:00+08:00') };
 const operation = (name: MappedOperation['name'], placeholder: string): MappedOperation => ({
   name,
   action: name,
-  template: `<request>{{${placeholder}}}</request>`,
+  template: `<request patient="{{patientId}}">{{${placeholder}}}</request>`,
   ...(name.startsWith('list') ? { itemsPath: '//row' } : {}),
-  fields: { id: '//row/@id', name: '@id', time: '@time', start: '@time', status: '@status', text: '@text' },
+  fields: {
+    id: '//row/@id',
+    name: '@id',
+    time: '@time',
+    start: '@time',
+    status: '@status',
+    text: '@text',
+    ...(placeholder === 'patientId' && { patientId: '@patient' }),
+  },
   statuses: { final: 'F', active: 'F' },
 });
 const OPERATIONS = [

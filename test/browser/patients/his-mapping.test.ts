@@ -1,6 +1,7 @@
 /** An operator maps a HIS in the browser, with the business process and a real store. */
 import { readFileSync } from 'node:fs';
 import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
+import { storedInterfaces } from '#appliance/business/patients/connectors/interfaces/stored-interfaces.js';
 import { writeProfile } from '#web-admin/features/patients/his/model/profile.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
@@ -153,5 +154,28 @@ spec('mapping a HIS in the panel', { deadlineMs: 120_000 }, (it, before) => {
       await save();
     }
     assert.equal(await read(), stored);
+  });
+
+  it('leads from a to-do to the field that an inherited mapping lacks', async () => {
+    const { page } = pages;
+    const base = soapConfig('http://lis.example', { id: 'lis', name: 'Laboratory', uses: ['reports'] });
+    const reports = {
+      name: 'listReports',
+      template: '<K>{{idNumber}}</K>',
+      itemsPath: '//Row',
+      fields: { id: 'Id', status: 'State', name: 'Name', time: 'Time' },
+      statuses: { final: '1' },
+    } as const;
+    const settings = [{ ...base, operations: [base.operations[0]!, reports] }];
+    await storedInterfaces.change(node.admin, 'test', (saved) => ({ ...saved, settings }));
+    await page.reload();
+    await pages.goTo('overview');
+    await page.getByRole('link', { name: /HIS operations that are switched off/ }).click();
+    await page.getByText('Switched off: List reports').waitFor();
+    await shoot('switched-off');
+    await click('Edit');
+    await click('Save');
+    await page.getByRole('dialog').getByText("Map the HIS's patient ID").first().waitFor();
+    await shoot('missing-key');
   });
 });

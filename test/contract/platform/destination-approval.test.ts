@@ -129,7 +129,7 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
       config,
       ...changes.map((change) => ({ database: { ...config.database, ...change } })),
       {
-        operations: [{ ...query, template: "SELECT id, {{phone}} AS phone FROM v_patient WHERE id = 'VIP'" }],
+        operations: [{ ...query, template: "SELECT * FROM v_patient WHERE phone = {{phone}} OR id = 'VIP'" }],
       },
       withFields({ phones: "'13911112222'" }),
       withFields({ birthDate: "'1980-01-01'" }),
@@ -150,13 +150,13 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
         {
           name: 'listReports',
           template,
-          fields: { id: 'id', name: 'name', time: 'time', status: 's', ...report },
+          fields: { id: 'id', patientId: 'patient', name: 'name', time: 'time', status: 's', ...report },
           statuses: { final: '1' },
         },
         {
           name: 'listAppointments',
           template,
-          fields: { id: 'id', start: 'time', status: 's', ...appointment },
+          fields: { id: 'id', patientId: 'patient', start: 'time', status: 's', ...appointment },
           statuses: { booked: '1' },
         },
       ],

@@ -99,7 +99,7 @@ spec('HIS interfaces in the panel', { deadlineMs: 90_000 }, (it, before) => {
       (await save(soap)).body.error?.fields.map(({ path }) => path),
       ['uses'],
     );
-    const operations = [...soap.operations, { name: 'sendCallNote', template: '<note/>' }];
+    const operations = [...soap.operations, { name: 'sendCallNote', template: '<note>{{patientId}}</note>' }];
     assert.is((await save({ ...soap, operations })).status, 200);
     const { cards } = await box.requestBusiness('a', 'patientCards', {
       number: '13800138000',

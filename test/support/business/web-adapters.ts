@@ -4,9 +4,11 @@ import { createServer, type IncomingHttpHeaders, type IncomingMessage, type Serv
 import { createServer as createTlsServer, type ServerOptions } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
+import { createFhirAdapter } from '#appliance/business/patients/connectors/fhir/fhir-adapter.js';
 import {
   HisError,
   type AdapterContext,
+  type HisAdapter,
   type WriteExchange,
 } from '#appliance/business/patients/connectors/his-adapter.js';
 import { FakeClock } from '#cluster/base/clock.js';
@@ -116,6 +118,13 @@ export function fhirConfig(
     updatesSlots: false,
     ...changes,
   };
+}
+
+export function openFhirAdapter(
+  config: InterfaceOfKind<'fhir'>,
+  context: AdapterContext,
+): Required<HisAdapter> {
+  return createFhirAdapter(config, context) as Required<HisAdapter>;
 }
 
 /** Based on the panel's WS/T 846 preset. */

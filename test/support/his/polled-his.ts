@@ -43,7 +43,7 @@ const OPERATIONS = [
   operation('findPatients', '{{phone}}', PATIENT),
   operation('findPatientsById', '{{patientId}}', PATIENT),
   operation('findPatientsByIdNumber', '{{idNumber}}', PATIENT),
-  operation('listAppointments', '{{patientId}}', `${VISIT} status`, BOOKED),
+  operation('listAppointments', '{{patientId}}', `${VISIT} patientId status`, BOOKED),
   operation('listSlots', PERIOD, `${VISIT} placesLeft`),
   operation('pollPatients', PERIOD, PATIENT),
   { ...operation('pollAppointments', PERIOD, `${VISIT} ${OWNER} status`, BOOKED), daysAhead: 3 },

@@ -16,7 +16,7 @@ const OPERATIONS = [
   {
     name: 'listAppointments',
     path: '/appointments?patient={{patientId}}',
-    fields: same(`${VISIT} status queueNumber`),
+    fields: { ...same(`${VISIT} status queueNumber`), patientId: 'patient' },
     statuses: { booked: '1', cancelled: '2' },
   },
   {

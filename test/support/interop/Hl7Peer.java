@@ -77,6 +77,7 @@ public class Hl7Peer implements ReceivingApplication<Message> {
       show("schedule", fields.get("/QRD-9"));
       SQR_S25 response = create(SQR_S25.class, "SQR", "S25");
       fill(response.getSCHEDULE().getSCH(), response.getSCHEDULE().getTQ1(), "Booked");
+      fill(response.getSCHEDULE().getPATIENT().getPID());
       return response;
     }
     if (request instanceof SRM_S01) {

@@ -42,7 +42,7 @@ def answer(request):
         return build('RSP^K22', accepted, 'QAK||OK', str(request.segment('QPD')), PID)
     if kind == 'SQM':
         show('schedule', request['QRD.F9'])
-        return build('SQR^S25', accepted, 'QAK||OK', *schedule('Booked'))
+        return build('SQR^S25', accepted, 'QAK||OK', *schedule('Booked'), PID)
     if kind == 'SRM':
         show(event, request['PID.F5'], request['ARQ.F5' if event == 'S01' else 'ARQ.F2'])
         return build('SRR^' + event, accepted, *schedule('Cancelled' if event == 'S04' else 'Booked'))

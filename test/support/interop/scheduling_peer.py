@@ -71,7 +71,8 @@ def pid(one):
 
 def sch(one):
     identity = f"SCH||{one['id']}{'|' * 23}{one['status']}" if 'status' in one else f"SCH|||||{one['id']}"
-    return f"{identity}\rTQ1|||||||{one['start']}\rRGS|1\rAIL|1||CARD^^^^^^^^心内科"
+    owner = f"PID|1||{one['patient']}^^^H^MR\r" if 'patient' in one else ''
+    return f"{identity}\rTQ1|||||||{one['start']}\r{owner}RGS|1\rAIL|1||CARD^^^^^^^^心内科"
 
 
 def answer_hl7(request):

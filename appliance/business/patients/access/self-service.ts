@@ -117,8 +117,9 @@ export class SelfService {
   nameReports(params: Params<'reportStatus'>, channel: 'phone' | 'chat') {
     const { callId } = params;
     return this.#forPatient('reports', params, UNAVAILABLE, async (patient, deadline) => {
-      const { reports: all, isStale } = await this.#reports.list(patient, deadline.less(STORE_RESERVE_MS));
-      if (all.length === 0 && !this.#isComplete('reports', isStale)) return UNAVAILABLE;
+      const found = await this.#reports.list(patient, deadline.less(STORE_RESERVE_MS));
+      const { reports: all, isStale, isPartial } = found;
+      if (all.length === 0 && !this.#isComplete('reports', found)) return UNAVAILABLE;
       const way = all.some(({ released }) => released !== undefined) ? channel : undefined;
       const link = way === 'chat' ? (await this.#reports.createLink(callId, patient))?.link : undefined;
       const isLinkSent = way === 'phone' && (await this.#reports.sendLink(callId, patient)) === 'done';
@@ -126,7 +127,7 @@ export class SelfService {
         ...named,
         isOnline: released !== undefined && (isLinkSent || link !== undefined),
       }));
-      return { outcome: 'ok', reports, link, isLinkSent, isStale } as const;
+      return { outcome: 'ok', reports, link, isLinkSent, isStale, isPartial } as const;
     });
   }
 
@@ -266,27 +267,28 @@ export class SelfService {
         patient.level === 'verified' ? one : { ref: one.ref, status: one.status, ...visitTimeOf(one) },
       )
       .slice(0, LISTED_MAX);
-    return appointments.length === 0 && !this.#isComplete('appointments', isStale)
+    return appointments.length === 0 && !this.#isComplete('appointments', found)
       ? UNAVAILABLE
       : { outcome: 'ok', appointments, asOfWallMs, isStale };
   }
 
   async #reportStatus(patient: IndexedPatient, deadline: Deadline): Promise<Result<'reportStatus'>> {
-    const { items, asOfWallMs, isStale } = await this.#reports.listRecent(
-      patient,
-      deadline.less(STORE_RESERVE_MS),
-    );
+    const found = await this.#reports.listRecent(patient, deadline.less(STORE_RESERVE_MS));
+    const { items, asOfWallMs, isStale } = found;
     const reports = items
       .map(({ item: { status, wallMs } }) => ({ status: status === 'corrected' ? 'final' : status, wallMs }))
       .slice(0, LISTED_MAX);
-    return reports.length === 0 && !this.#isComplete('reports', isStale)
+    return reports.length === 0 && !this.#isComplete('reports', found)
       ? UNAVAILABLE
       : { outcome: 'ok', reports, asOfWallMs, isStale };
   }
 
   /** A patient is told that there is nothing only if an interface is used for such data and it works. */
-  #isComplete(use: 'appointments' | 'reports', isStale: boolean): boolean {
-    return !isStale && this.#parts.links.findFor(use) !== undefined;
+  #isComplete(
+    use: 'appointments' | 'reports',
+    found: Readonly<Record<'isStale' | 'isPartial', boolean>>,
+  ): boolean {
+    return !found.isStale && !found.isPartial && this.#parts.links.findFor(use) !== undefined;
   }
 
   async #freeSlots({ departmentCode }: Params<'freeSlots'>): Promise<Result<'freeSlots'>> {

@@ -48,10 +48,7 @@ export async function registerPatient(
       directory.findByNumber(phone, deadline),
       directory.fetchByIdentifier(idNumber, deadline),
     ]);
-    const holders = await Promise.all(
-      keys.idNumberKeys(idNumber).map((key) => directory.latest.findByKey(key)),
-    );
-    const [holder, ...others] = new Map(holders.flat().map((one) => [one.ref, one])).values();
+    const [holder, ...others] = await directory.listHolders(idNumber);
     if (holder === undefined) return isStale || !isAnswered ? { outcome: 'unavailable' } : undefined;
     const isSame =
       others.length === 0 &&

@@ -9,7 +9,7 @@ export async function createAdapter(config: InterfaceConfig, context: AdapterCon
       return (await import('./hl7/hl7-adapter.js')).createHl7Adapter(config, context);
 
     case 'fhir':
-      return new (await import('./fhir/fhir-adapter.js')).FhirAdapter(config, context);
+      return (await import('./fhir/fhir-adapter.js')).createFhirAdapter(config, context);
 
     case 'soap':
     case 'http':

@@ -21,6 +21,7 @@ import type {
 import type { Attempts } from '#cluster/jobs/attempts.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import type { Assignment, VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
+import type { Owner } from '../patient-index/decide-owner.js';
 
 /**
  * - `refused`: the HIS understood the request and declined it. It had no effect, and the interface is healthy.
@@ -226,7 +227,7 @@ export interface HisAdapter {
   findPatientsById?(patientId: string, exchange: Exchange): Promise<readonly StatedPatient[]>;
   /** Returns all appointments from today on. A future one that the index has and a whole list lacks is removed. */
   listAppointments?(patient: Patient, exchange: Exchange): Promise<Listed<Appointment>>;
-  listReports?(patient: Patient, exchange: Exchange): Promise<readonly Report[]>;
+  listReports?(patient: Patient, exchange: Exchange): Promise<Listed<Report>>;
   /** For a HIS whose list lacks the single results. They are shown to the patient, and not indexed. */
   readWholeReports?(patient: Patient, ids: readonly string[], exchange: Exchange): Promise<readonly Report[]>;
   listMedication?(patient: Patient, exchange: Exchange): Promise<Listed<Medication>>;
@@ -265,6 +266,24 @@ export interface HisAdapter {
   /** Closes the listener and all connections. */
   close?(): Promise<void>;
 }
+
+/** A record in the answer about one patient, with every patient that the record itself names. */
+export interface Claimed<Item> {
+  /** Undefined for a valid record that does not count. */
+  readonly item: Item | undefined;
+  readonly owners: readonly Owner[];
+}
+
+type PatientList = 'listAppointments' | 'listReports' | 'readWholeReports' | 'listMedication';
+
+/** What a protocol implements, as a plain object. Only `tieAnswers` makes a `HisAdapter` of it. */
+export type ProtocolAdapter = {
+  readonly [Name in keyof HisAdapter]?: Name extends PatientList
+    ? (
+        ...query: Parameters<Required<HisAdapter>[Name]>
+      ) => Promise<Listed<Claimed<Awaited<ReturnType<Required<HisAdapter>[Name]>>[number]>>>
+    : Required<HisAdapter>[Name];
+};
 
 /** An absent field keeps its stored value. An empty string or list clears it. */
 export type HisEvent =
@@ -359,4 +378,6 @@ export interface AdapterContext {
   readonly clock: Clock;
   readonly log: Log;
   readonly tally?: Tally;
+  /** Returns the IDs of the known patients who have an ID number. Without it, no ID number counts as a key. */
+  readonly listHolders?: (idNumber: string) => Promise<readonly string[]>;
 }

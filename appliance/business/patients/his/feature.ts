@@ -125,12 +125,14 @@ export class HisFeature implements Feature {
       { keys, ingest, messages, reviews: reviews.table },
       options.location ?? 'site',
     );
-    const links = new InterfaceLinks(context, {
+    const links: InterfaceLinks = new InterfaceLinks(context, {
       ...options,
       messages,
       reviews,
       counts,
       storeInbound: (interfaceId, message) => queue.accept(interfaceId, message),
+      listHolders: async (idNumber) =>
+        (await directory.listHolders(idNumber)).map(({ patient }) => patient.id),
     });
     const directory = new PatientDirectory(context, { keys, writer, ingest, queue, reviews, links });
     const identity = new IdentityChecks(context, { keys, directory, queue, patientMessages });

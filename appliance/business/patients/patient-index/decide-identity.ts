@@ -115,12 +115,3 @@ export function checkIdentity(
     stored: show(stored),
   });
 }
-
-/**
- * Checks the patient that a response names against the one who was asked for.
- * @throws IdentityError
- */
-export function checkSubject({ authority, ...stated }: Identity, asked: Identity): void {
-  if (stated.id !== asked.id) throw new IdentityError('ambiguous', 'the response is about another patient');
-  checkIdentity(stated, asked);
-}

@@ -21,8 +21,8 @@ export interface IndexedPatient {
   /** For display only, because it includes the numbers that are not confirmed. */
   readonly allPhones: readonly string[];
   readonly changedWallMs: number;
-  /** When each list was last fetched from the HIS. */
-  readonly syncedWallMs: Readonly<Partial<Record<ItemKind, number>>>;
+  /** When each list was last fetched from the HIS. The names without `Owned` are those of release 1.3 (assumed-items.ts). */
+  readonly syncedWallMs: Readonly<Partial<Record<ItemKind | `${ItemKind}Owned`, number>>>;
 }
 
 export interface PatientPage {
@@ -44,6 +44,7 @@ export interface IndexedItem<Kind extends keyof Items> {
   readonly item: Items[Kind];
   /** The time that the patient was given when the appointment was booked through Wardline. */
   readonly bookedTime?: VisitTime;
+  readonly eventWallMs: number;
   readonly changedWallMs: number;
 }
 
@@ -52,7 +53,7 @@ const PATIENTS_MAX = 50;
 const ITEMS_MAX = 200;
 
 const PATIENT_COLUMNS = `ref, fields, event_wall_ms, changed_wall_ms, synced,
-    (SELECT json_group_array(json_object('fields', m.fields, 'event_wall_ms', m.event_wall_ms, 'merged_wall_ms', m.merged_wall_ms))
+    (SELECT json_group_array(json_object('fields', m.fields, 'event_wall_ms', m.event_wall_ms, 'merged_wall_ms', m.merged_wall_ms, 'synced', m.synced))
       FROM his_patients m WHERE m.merged_into = p.ref) AS merged_rows /* string */`;
 
 /** `refs` is a subquery. A merged record is replaced by its survivor. */
@@ -78,7 +79,7 @@ const ITEMS =
   ORDER BY day DESC NULLS FIRST LIMIT ${String(ITEMS_MAX)}` as const;
 
 type ItemRow = ResultRow<typeof ITEMS>;
-type MergedRow = IndexRow & Pick<TableRow<'his_patients'>, 'merged_wall_ms'>;
+type MergedRow = IndexRow & Pick<TableRow<'his_patients'>, 'merged_wall_ms' | 'synced'>;
 
 /** A death in a duplicate record counts until the HIS denies it for the survivor after the merge. */
 function findMergedDeath(
@@ -189,6 +190,7 @@ export class IndexReader {
         ref: latest.ref,
         item: item as Items[Kind],
         ...(bookedTime && { bookedTime }),
+        eventWallMs: latest.event_wall_ms,
         changedWallMs: latest.changed_wall_ms,
       };
     });
@@ -198,7 +200,11 @@ export class IndexReader {
 
   #patientOf(row: ResultRow<typeof BY_REF>): IndexedPatient {
     const record = readPatientRecord(this.#dataKey, row);
-    const merged = (JSON.parse(row.merged_rows) as MergedRow[]).map((one) => ({
+    const mergedRows = JSON.parse(row.merged_rows) as MergedRow[];
+    const syncs = [row, ...mergedRows].flatMap(({ synced }) =>
+      Object.entries(JSON.parse(synced) as Record<string, number>),
+    );
+    const merged = mergedRows.map((one) => ({
       ...readPatientRecord(this.#dataKey, one),
       mergedWallMs: one.merged_wall_ms,
     }));
@@ -209,7 +215,7 @@ export class IndexReader {
       allPhones: allPhonesOf(record),
       hasLoadedNumbers: [record, ...merged].some(({ unconfirmedPhones }) => unconfirmedPhones !== undefined),
       changedWallMs: row.changed_wall_ms,
-      syncedWallMs: JSON.parse(row.synced) as IndexedPatient['syncedWallMs'],
+      syncedWallMs: Object.fromEntries(syncs.toSorted(([, a], [, b]) => a - b)),
     };
   }
 }

@@ -12,9 +12,10 @@ import { planClearCard } from '#cluster/store/patient-traits.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
-import { FileChangeError, UnmatchedError, type HisEvent } from '../connectors/his-adapter.js';
+import { FileChangeError, IdentityError, UnmatchedError, type HisEvent } from '../connectors/his-adapter.js';
 import { present } from '../connectors/records.js';
 import { checkIdentity, findContradiction, isAmong, type IdentityRules } from './decide-identity.js';
+import { isKey } from './decide-owner.js';
 import type { IndexKeys } from './index-keys.js';
 import {
   decryptFields,
@@ -312,7 +313,7 @@ export class IndexWriter {
     ];
     return [
       ...(kind === 'report' || spared === 'all' ? [] : remove),
-      [NOTE_SYNCED, `$.${kind}`, askedWallMs, patientRef],
+      [NOTE_SYNCED, `$.${kind}Owned`, askedWallMs, patientRef],
     ];
   }
 
@@ -322,6 +323,8 @@ export class IndexWriter {
   }
 
   #plan(event: HisEvent, draft: Draft): readonly Statement[] {
+    if (!isKey(patientIdOf(event)) || (event.kind === 'merge' && !isKey(event.mergedId)))
+      throw new IdentityError('ambiguous', 'the patient ID only stands for "none"');
     if (event.kind === 'patient') return this.#planPatient(event, draft);
     const { eventWallMs, nowWallMs } = draft;
     const ref = this.#keys.patientRef(event.patientId);

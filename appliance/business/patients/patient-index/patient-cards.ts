@@ -135,7 +135,9 @@ export class PatientCards {
       directory.listItems(indexed, 'medication', deadline),
     ]);
     const [appointments, reports, medication] = lists;
-    const stale = lists.filter(({ isStale }) => isStale);
+    const stale = lists.filter(
+      ({ isStale, isPartial, answer }) => isStale || (isPartial && answer === undefined),
+    );
     // A stale card is as old as its oldest stale list.
     const times = (stale.length > 0 ? stale : lists).flatMap(({ asOfWallMs }) => asOfWallMs ?? []);
     const isDatedByList = stale.length > 0 && times.length > 0;

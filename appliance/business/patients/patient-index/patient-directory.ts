@@ -23,6 +23,7 @@ import type { InterfaceLink } from '../connectors/interfaces/interface-link.js';
 import type { InterfaceLinks } from '../connectors/interfaces/interface-links.js';
 import type { MessageQueue } from './queue/message-queue.js';
 import type { ReviewList } from './review/review-list.js';
+import { isAssumed } from './assumed-items.js';
 import type { IndexIngest } from './index-ingest.js';
 import type { IndexKeys } from './index-keys.js';
 import { IndexReader, type IndexedItem, type IndexedPatient } from './index-reader.js';
@@ -35,6 +36,8 @@ export interface FoundPatients {
 
 export interface FoundItems<Kind extends ItemKind> extends Freshness {
   readonly items: readonly IndexedItem<Kind>[];
+  /** The patient may have further records, which were unreadable or did not say whose they are. */
+  readonly isPartial: boolean;
   /** What the HIS has just answered, if it was asked. */
   readonly answer?: readonly ItemEvent[];
 }
@@ -161,6 +164,14 @@ export class PatientDirectory {
     return isFresh && doubted.length === 0;
   }
 
+  /** Returns the patients who have an ID number, each once. */
+  async listHolders(idNumber: string): Promise<readonly IndexedPatient[]> {
+    const found = await Promise.all(
+      this.#parts.keys.idNumberKeys(idNumber).map((key) => this.latest.findByKey(key)),
+    );
+    return [...new Map(found.flat().map((one) => [one.ref, one])).values()];
+  }
+
   /** @param index Is read unless the HIS has answered. */
   async findByNumber(number: string, deadline?: Deadline, index = this.replica): Promise<FoundPatients> {
     const { keys, links } = this.#parts;
@@ -212,7 +223,7 @@ export class PatientDirectory {
     const list = link && findList(link.adapter, kind, !this.hasAppointmentFeed);
     const isAsked = deadline !== undefined && link !== undefined && list !== undefined;
     const askedWallMs = Math.floor(this.#context.clock.wallMs());
-    let answer: readonly ItemEvent[] = [];
+    let answer: Listed<ItemEvent> = [];
     const isFresh =
       isAsked &&
       (await this.#refresh(deadline, async () => {
@@ -234,11 +245,20 @@ export class PatientDirectory {
           statements,
         });
       }));
-    const items = await (deadline === undefined ? this.replica : this.latest).listItems(indexed, kind);
-    if (isFresh) return { items, answer, asOfWallMs: askedWallMs, isStale: false };
-    const known = [indexed.syncedWallMs[kind] ?? [], items.map(({ changedWallMs }) => changedWallMs)].flat();
+    const stored = await (deadline === undefined ? this.replica : this.latest).listItems(indexed, kind);
+    const syncedWallMs = isFresh ? askedWallMs : indexed.syncedWallMs[`${kind}Owned`];
+    // FHIR answers have always been checked.
+    const assumedWallMs = link?.config.kind === 'fhir' ? undefined : indexed.syncedWallMs[kind];
+    const items = stored.filter((item) => !isAssumed(item, assumedWallMs, syncedWallMs));
+    if (isFresh)
+      return { items, answer, asOfWallMs: askedWallMs, isStale: false, isPartial: answer.isPartial === true };
+    const known = [
+      syncedWallMs ?? indexed.syncedWallMs[kind] ?? [],
+      items.map(({ changedWallMs }) => changedWallMs),
+    ].flat();
     return {
       items,
+      isPartial: items.length < stored.length,
       asOfWallMs: known.length === 0 ? null : Math.max(...known),
       isStale: isAsked || this.#isDown(list && link, FEEDS[kind]),
     };

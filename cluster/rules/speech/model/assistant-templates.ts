@@ -98,6 +98,10 @@ export const TEMPLATES = {
     zh: '已出但不能在线查看的报告，请及时联系开单医生或到医院领取。',
     en: 'For a report that is ready but not online, please contact your doctor or collect it promptly.',
   },
+  reportsIncomplete: {
+    zh: '可能还有报告不能在线查询。如需查询，可以转人工。',
+    en: 'You may have other reports that are not available online. You can ask for an agent.',
+  },
   noReports: { zh: '近90天内没有报告。', en: 'There are no reports from the last 90 days.' },
   mayBeOutdated: {
     zh: '医院系统暂无响应，以上信息可能不是最新的。',

@@ -733,6 +733,20 @@ export const messages = {
   'hisValue.doctor': { en: 'Doctor not certain', zh: '无法确定医生' },
   'hisValue.entry': { en: 'Record left out of a response', zh: '响应中被跳过的记录' },
   'hisValue.field': { en: 'Value left out of a record', zh: '记录中被跳过的值' },
+  'hisValue.key': { en: 'Not sent: no key identifies the patient', zh: '未发送：没有可识别该患者的标识' },
+  'hisValue.owner': {
+    en: "Record refused: it does not show that it is this patient's",
+    zh: '记录被拒收：无法确认属于该患者',
+  },
+  'hisKeys.switchedOff': { en: 'Switched off: {names}', zh: '已停用：{names}' },
+  'hisKeys.fix': {
+    en: "They could show or change another patient's records. Edit the interface and save it: the form marks each key that is missing.",
+    zh: '这些服务可能显示或修改其他患者的记录。请编辑该接口并保存，表单会标出缺少的患者标识。',
+  },
+  'hisKeys.todo': {
+    en: "HIS operations that are switched off until they map the patient's key",
+    zh: '因未映射患者标识而停用的 HIS 服务',
+  },
   'hisValue.reference': { en: 'Referenced resource not readable', zh: '无法读取的引用资源' },
 
   'messageLog.title': { en: 'Message log', zh: '消息日志' },

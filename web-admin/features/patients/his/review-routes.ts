@@ -58,6 +58,8 @@ const Count = Type.Object({
     'doctor',
     'entry',
     'reference',
+    'key',
+    'owner',
   ]),
   name: Type.String({
     description:

@@ -44,6 +44,8 @@ interface OwnReports {
   readonly reports: readonly OwnReport[];
   /** The HIS may have changed or withdrawn a report without Wardline knowing, so none is released. */
   readonly isStale: boolean;
+  /** See `FoundItems`. */
+  readonly isPartial: boolean;
 }
 
 const REPORT_DAYS = 90;
@@ -87,7 +89,7 @@ export class PatientReports {
       isReady: isReady(item),
       released: released?.find(({ id }) => id === item.id),
     }));
-    return { reports, isStale: released === undefined };
+    return { reports, isStale: released === undefined, isPartial: found.isPartial };
   }
 
   /** Returns undefined if the hospital releases nothing, or the patient could not get the page's code. */

@@ -17,6 +17,7 @@ const zh = {
   open: '查看报告',
   back: '返回报告列表',
   none: '近 90 天内没有报告。',
+  partial: '可能还有报告不能在线查看。请致电医院，由人工坐席为您查询。',
   pending: '尚未完成。',
   atHospital: '已出，不提供在线查看。请及时联系开单医生或到医院领取。',
   corrected: '本报告经过更正，请以此版本为准。',
@@ -33,7 +34,7 @@ const zh = {
   codeEnded: '验证码已失效，请重新核实身份。',
   withheld: '这份报告现在不能在线查看，请联系开单医生。',
   closed: '链接无效或已过期。请通过电话或在线咨询重新查询报告。',
-  unavailable: '暂时无法查看报告，请稍后再试。',
+  unavailable: '报告暂时不能在线查看。请稍后再试，或致电医院，由人工坐席为您查询。',
 };
 
 const en: typeof zh = {
@@ -50,6 +51,8 @@ const en: typeof zh = {
   open: 'Open the report',
   back: 'Back to the list',
   none: 'There are no reports from the last 90 days.',
+  partial:
+    'You may have other reports that are not available online. Call the hospital, and an agent will help you.',
   pending: 'Not ready yet.',
   atHospital: 'Ready, but not available online. Please contact your doctor or collect it promptly.',
   corrected: 'This report has been corrected. It replaces the earlier version.',
@@ -68,7 +71,8 @@ const en: typeof zh = {
   codeEnded: 'The code is no longer valid. Please start again.',
   withheld: 'This report is not available online now. Please contact your doctor.',
   closed: 'The link is invalid or has expired. Ask for your reports again by phone or in the chat.',
-  unavailable: 'Reports are not available at the moment. Please try again later.',
+  unavailable:
+    'Reports are not available online at the moment. Try again later, or call the hospital for an agent.',
 };
 
 const STATUSES = {
@@ -92,6 +96,7 @@ export type ReportPage = { readonly problem?: keyof typeof STATUSES } & (
       readonly session: string;
       readonly name: string;
       readonly reports: readonly OwnReport[];
+      readonly isPartial: boolean;
     }
   | { readonly step: 'report'; readonly session: string; readonly name: string; readonly report: OwnReport }
 );
@@ -122,11 +127,11 @@ function renderContent(page: ReportPage, words: Words): string {
     }
     case 'retry':
       return formOf(page.session, `<button>${words.retry}</button>`);
-    case 'list':
-      return formOf(
-        page.session,
-        page.reports.map((one) => renderItem(one, words)).join('') || `<p>${words.none}</p>`,
-      );
+    case 'list': {
+      const items = page.reports.map((one) => renderItem(one, words)).join('');
+      const doubt = page.isPartial ? `<p>${words.partial}</p>` : '';
+      return formOf(page.session, items + doubt || `<p>${words.none}</p>`);
+    }
     case 'report': {
       const { status, text = '' } = page.report.released ?? {};
       return `${renderHeading(page.report, words)}${status === 'corrected' ? `<p role="alert">${words.corrected}</p>` : ''}

@@ -102,7 +102,7 @@ export class ReportVisits {
       !keys.isRegistered(number, found.patient.phones)
     )
       return { step: 'identify', problem: 'mismatch' };
-    const { reports, isStale } = await this.#reports.list(found, deadline);
+    const { reports, isStale, isPartial } = await this.#reports.list(found, deadline);
     const report = reports.find((one) => one.ref === ref && one.released !== undefined);
     await recordUse(this.#context, keys, {
       action: 'selfServiceUsed',
@@ -115,6 +115,6 @@ export class ReportVisits {
     const shown = { session, name: found.patient.name ?? '' };
     if (report !== undefined) return { step: 'report', ...shown, report };
     if (isStale) return { step: 'retry', session, problem: 'unavailable' };
-    return { step: 'list', ...shown, reports, ...(ref !== null && { problem: 'withheld' }) };
+    return { step: 'list', ...shown, reports, isPartial, ...(ref !== null && { problem: 'withheld' }) };
   }
 }

@@ -262,6 +262,7 @@ export type Result =
       readonly link?: string | undefined;
       readonly isLinkSent?: boolean;
       readonly isStale: boolean;
+      readonly isPartial?: boolean;
     }
   | { readonly kind: 'article'; readonly title: string; readonly text: string }
   | {

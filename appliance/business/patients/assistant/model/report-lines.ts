@@ -16,11 +16,17 @@ function describe({ date: day, title, kind, isReady, isOnline }: Found['reports'
   return line(isReady ? 'namedReportReady' : 'namedReportPending', { date, name });
 }
 
-export function reportLines({ reports, link, isLinkSent = false }: Found): readonly Line[] {
+export function reportLines({
+  reports,
+  link,
+  isLinkSent = false,
+  isPartial = false,
+}: Found): readonly Line[] {
   return [
     ...reports.map(describe),
     ...(link === undefined ? [] : [line('reportLink', { link: textValue(link) })]),
     ...(isLinkSent ? [line('reportLinkSent')] : []),
     ...(reports.some(({ isReady, isOnline }) => isReady && !isOnline) ? [line('reportAtHospital')] : []),
+    ...(isPartial ? [line('reportsIncomplete')] : []),
   ];
 }

@@ -3,11 +3,9 @@ import type {
   Appointment,
   CallNote,
   ConsentRecord,
-  Medication,
   NewPatient,
   Patient,
   QuestionnaireRecord,
-  Report,
   Slot,
 } from '#cluster/contracts/patient.js';
 import type { InterfaceOfKind, InterfaceUse } from '#cluster/schema/interfaces.js';
@@ -15,14 +13,12 @@ import {
   HisError,
   CHANGE_FEEDS,
   type AdapterContext,
-  type ChangePage,
-  type ChangeQuery,
   type Exchange,
   type HisAdapter,
-  type SlotQuery,
   type WriteExchange,
 } from '../his-adapter.js';
 import { present } from '../records.js';
+import { checkWritten, tieAnswers } from '../tie-answers.js';
 import { Answer } from './answer.js';
 import {
   buildAppointment,
@@ -36,7 +32,7 @@ import {
 } from './build-resources.js';
 import { FhirChanges } from './fhir-changes.js';
 import { FhirClient, FhirStatusError, planCreate, planUpdate, token, type Change } from './fhir-client.js';
-import { FhirQueries, isOwn, type Subject } from './fhir-queries.js';
+import { FhirQueries, isOwn, listOwners, type Subject } from './fhir-queries.js';
 import { findTimeOfDay, readAppointment } from './read-visits.js';
 import { parseResource, type Resource, type ResourceType } from './resources.js';
 
@@ -66,17 +62,15 @@ async function prepare<T>(read: () => Promise<T>): Promise<T> {
   }
 }
 
-export class FhirAdapter implements HisAdapter {
+class FhirOperations {
   readonly #config: InterfaceOfKind<'fhir'>;
-  readonly #context: AdapterContext;
   readonly #client: FhirClient;
   readonly #queries: FhirQueries;
 
-  constructor(config: InterfaceOfKind<'fhir'>, context: AdapterContext) {
+  constructor(config: InterfaceOfKind<'fhir'>, client: FhirClient, queries: FhirQueries) {
     this.#config = config;
-    this.#context = context;
-    this.#client = new FhirClient(config, context.clock, context.connector);
-    this.#queries = new FhirQueries(config, context, this.#client);
+    this.#client = client;
+    this.#queries = queries;
   }
 
   /** The capability statement is usually public, so searches that match nothing check the permissions. */
@@ -99,42 +93,6 @@ export class FhirAdapter implements HisAdapter {
         });
     await Promise.all([...types].map(search));
     return [software?.name, software?.version, `FHIR ${fhirVersion}`].filter(Boolean).join(' ').slice(0, 120);
-  }
-
-  findPatients(number: string, exchange: Exchange): Promise<readonly Patient[]> {
-    return this.#queries.findPatients(number, exchange);
-  }
-
-  findPatientsById(patientId: string, exchange: Exchange): Promise<readonly Patient[]> {
-    return this.#queries.findPatientsBy('id', patientId, exchange);
-  }
-
-  findPatientsByIdNumber(idNumber: string, exchange: Exchange): Promise<readonly Patient[]> {
-    return this.#queries.findPatientsBy('idNumber', idNumber, exchange);
-  }
-
-  listAppointments(patient: Patient, exchange: Exchange): Promise<readonly Appointment[]> {
-    return this.#queries.listAppointments(patient, exchange);
-  }
-
-  listReports(patient: Patient, exchange: Exchange): Promise<readonly Report[]> {
-    return this.#queries.listReports(patient, exchange);
-  }
-
-  readWholeReports(patient: Patient, ids: readonly string[], exchange: Exchange): Promise<readonly Report[]> {
-    return this.#queries.readWholeReports(patient, ids, exchange);
-  }
-
-  listMedication(patient: Patient, exchange: Exchange): Promise<readonly Medication[]> {
-    return this.#queries.listMedication(patient, exchange);
-  }
-
-  listSlots(query: SlotQuery, exchange: Exchange): Promise<readonly Slot[]> {
-    return this.#queries.listSlots(query, exchange);
-  }
-
-  listChanges(query: ChangeQuery, exchange: Exchange): Promise<ChangePage> {
-    return new FhirChanges(this.#config, this.#context, this.#client, exchange).list(query);
   }
 
   async book(patient: Patient, offered: Slot, exchange: WriteExchange): Promise<Appointment> {
@@ -178,6 +136,7 @@ export class FhirAdapter implements HisAdapter {
       if (isConflict && others.length > 0) await this.#retractBooking(patientId, exchange);
       throw error;
     });
+    checkWritten(() => listOwners(resource, subject, answer), patient);
     const booked = resource.status === 'booked' ? await describe(resource) : undefined;
     if (booked !== undefined) return booked;
     if (resource.status === 'cancelled')
@@ -346,4 +305,29 @@ export class FhirAdapter implements HisAdapter {
       throw error instanceof HisError ? new HisError('unknown', error.message) : error;
     });
   }
+}
+
+export function createFhirAdapter(config: InterfaceOfKind<'fhir'>, context: AdapterContext): HisAdapter {
+  const client = new FhirClient(config, context.clock, context.connector);
+  const queries = new FhirQueries(config, context, client);
+  const operations = new FhirOperations(config, client, queries);
+  return tieAnswers(config, context, {
+    findPatients: queries.findPatients.bind(queries),
+    findPatientsById: queries.findPatientsBy.bind(queries, 'id'),
+    findPatientsByIdNumber: queries.findPatientsBy.bind(queries, 'idNumber'),
+    listAppointments: queries.listAppointments.bind(queries),
+    listReports: queries.listReports.bind(queries),
+    readWholeReports: queries.readWholeReports.bind(queries),
+    listMedication: queries.listMedication.bind(queries),
+    listSlots: queries.listSlots.bind(queries),
+    listChanges: (query, exchange) => new FhirChanges(config, context, client, exchange).list(query),
+    test: operations.test.bind(operations),
+    book: operations.book.bind(operations),
+    confirm: operations.confirm.bind(operations),
+    cancel: operations.cancel.bind(operations),
+    register: operations.register.bind(operations),
+    sendCallNote: operations.sendCallNote.bind(operations),
+    sendConsent: operations.sendConsent.bind(operations),
+    sendQuestionnaire: operations.sendQuestionnaire.bind(operations),
+  });
 }

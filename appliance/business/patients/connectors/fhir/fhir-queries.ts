@@ -10,11 +10,14 @@ import {
   HisError,
   IdentityError,
   type AdapterContext,
+  type Claimed,
   type Exchange,
+  type Listed,
   type SlotQuery,
   type StatedPatient,
 } from '../his-adapter.js';
-import { checkSubject } from '../../patient-index/decide-identity.js';
+import { checkIdentity } from '../../patient-index/decide-identity.js';
+import type { Owner } from '../../patient-index/decide-owner.js';
 import { readEach, readEachAsync } from '../read-each.js';
 import { isSameNumber, present } from '../records.js';
 import { Answer } from './answer.js';
@@ -74,10 +77,14 @@ export function isOwn(
 }
 
 /**
- * @returns False if the resource does not say whose it is.
- * @throws HisError if it is another patient's, which casts doubt on the whole response.
+ * Returns the patient whom the resource names, if any. A group's appointment also names others.
+ * @throws HisError if it names only other patients, whose patient IDs a reference need not state.
  */
-function checkOwner(resource: Resource<PatientItem>, subject: Subject, answer: Answer): boolean {
+export function listOwners(
+  resource: Resource<PatientItem>,
+  subject: Subject,
+  answer: Answer,
+): readonly Owner[] {
   const { patient } = subject;
   const references =
     'participant' in resource
@@ -87,18 +94,16 @@ function checkOwner(resource: Resource<PatientItem>, subject: Subject, answer: A
   const namesPatient = (one: Reference): boolean =>
     answer.findId('Patient', one) !== undefined || patientIdsOf(one, resource, subject, answer).length > 0;
   if (own.length === 0 && references.some(namesPatient)) throw ignored('patient');
-  for (const reference of own) {
+  return own.map((reference) => {
     if (answer.isElsewhere(reference))
       throw new IdentityError('authority', 'a reference in the response names a patient of another server');
     const ids = patientIdsOf(reference, resource, subject, answer);
+    // Without an ID, the reference has the logical ID that `getSubject` has found for this patient.
+    const id = ids.includes(patient.id) ? patient.id : (ids[0] ?? patient.id);
     // The display is free text, so it counts only if it has the form of a Chinese name.
     const name = /^(?!患者|病人)\p{Script=Han}{2,4}$/u.exec(reference.display ?? '')?.[0];
-    checkSubject(
-      { id: ids.includes(patient.id) ? patient.id : (ids[0] ?? patient.id), ...present({ name }) },
-      patient,
-    );
-  }
-  return own.length > 0;
+    return { id, ...present({ name }) };
+  });
 }
 
 export class FhirQueries {
@@ -149,7 +154,7 @@ export class FhirQueries {
     );
   }
 
-  listAppointments(patient: Patient, exchange: Exchange): Promise<readonly Appointment[]> {
+  listAppointments(patient: Patient, exchange: Exchange): Promise<Listed<Claimed<Appointment>>> {
     const query = [['date', `ge${instant(this.#context.clock.wallMs() - DAY_MS)}`]] as const;
     return this.#list(
       { type: 'Appointment', patient, query, enough: Infinity },
@@ -159,14 +164,18 @@ export class FhirQueries {
     );
   }
 
-  listReports(patient: Patient, exchange: Exchange): Promise<readonly Report[]> {
+  listReports(patient: Patient, exchange: Exchange): Promise<Listed<Claimed<Report>>> {
     const query = [['_sort', '-_lastUpdated']] as const;
     return this.#list({ type: 'DiagnosticReport', patient, query, enough: ENOUGH }, exchange, (resource) =>
       readReport(resource, this.#rules.nowWallMs),
     );
   }
 
-  readWholeReports(patient: Patient, ids: readonly string[], exchange: Exchange): Promise<readonly Report[]> {
+  readWholeReports(
+    patient: Patient,
+    ids: readonly string[],
+    exchange: Exchange,
+  ): Promise<Listed<Claimed<Report>>> {
     const query = [
       ['_id', ids.map(escapeValue).join()],
       ['_include', 'DiagnosticReport:result'],
@@ -184,7 +193,7 @@ export class FhirQueries {
     );
   }
 
-  listMedication(patient: Patient, exchange: Exchange): Promise<readonly Medication[]> {
+  listMedication(patient: Patient, exchange: Exchange): Promise<Listed<Claimed<Medication>>> {
     const query = [
       ['_sort', '-_lastUpdated'],
       ['_include', 'MedicationRequest:medication'],
@@ -243,7 +252,8 @@ export class FhirQueries {
       const stated = readPatient(resource, this.#rules);
       if (stated === undefined)
         throw new HisError('refused', 'the server has no active patient with this patient ID');
-      checkSubject(stated, patient);
+      if (stated.id !== id) throw new IdentityError('ambiguous', 'the response is about another patient');
+      checkIdentity(stated, patient);
       return { patient, logicalId: resource.id, system };
     };
     if (system === undefined) {
@@ -291,23 +301,21 @@ export class FhirQueries {
     }: Readonly<{ type: Type; patient: Patient; query: Query; enough: number }>,
     exchange: Exchange,
     read: (resource: Resource<Type>, answer: Answer, subject: Subject) => Promise<Item | undefined> | Item,
-  ): Promise<readonly Item[]> {
+  ): Promise<Listed<Claimed<Item>>> {
     return this.#withAnswer(exchange, async (answer) => {
       const subject = await this.getSubject(patient, exchange);
       const own = ['patient', `Patient/${subject.logicalId}`] as const;
       const matches = answer.add(type, await this.#client.search(type, [own, ...query], exchange, enough));
-      const owned = matches.filter((match) => {
-        const resource = findResource<PatientItem>(type, match);
-        return resource !== undefined && checkOwner(resource, subject, answer);
+      const owners = new Map(
+        matches.map((match) => {
+          const resource = findResource<PatientItem>(type, match);
+          return [match, resource && listOwners(resource, subject, answer)] as const;
+        }),
+      );
+      const readOne = async (match: (typeof matches)[number]): Promise<Claimed<Item>> => ({
+        item: await read(parseResource(type, match), answer, subject),
+        owners: owners.get(match) ?? [],
       });
-      const readOne = async (match: (typeof matches)[number]): Promise<Item | undefined> => {
-        const resource = parseResource(type, match);
-        if (owned.includes(match)) return read(resource, answer, subject);
-        throw new EntryError(
-          `${type}.${type === 'Appointment' ? 'participant' : 'subject'}`,
-          'does not identify the patient',
-        );
-      };
       return readEachAsync(matches, readOne, answer.tally);
     });
   }

@@ -1,7 +1,7 @@
 /** The adapter for HL7 v2 over MLLP. docs/integrator/hl7.md specifies its messages. */
 import { randomBytes } from 'node:crypto';
 import { DAY_MS } from '#cluster/base/durations.js';
-import type { Appointment, Patient } from '#cluster/contracts/patient.js';
+import type { Appointment } from '#cluster/contracts/patient.js';
 import { Hl7Error, type Message, type Segment } from '../../../base/hl7/message.js';
 import { listenMllp, type MllpServer, type MllpServerOptions } from '../../../base/hl7/mllp-server.js';
 import { Timestamps } from '../../../base/hl7/timestamp.js';
@@ -10,14 +10,17 @@ import {
   HisError,
   IdentityError,
   type AdapterContext,
+  type Claimed,
   type Exchange,
   type HisAdapter,
   type Listed,
+  type ProtocolAdapter,
   type StatedPatient,
   type WriteExchange,
 } from '../his-adapter.js';
-import { checkSubject } from '../../patient-index/decide-identity.js';
-import { markPartial, readEach } from '../read-each.js';
+import type { Owner } from '../../patient-index/decide-owner.js';
+import { readEach } from '../read-each.js';
+import { checkWritten, tieAnswers } from '../tie-answers.js';
 import { readPatient } from './read-patient.js';
 import type { Dialect } from './read-records.js';
 import { findAppointmentStatus, readSlot } from './read-schedule.js';
@@ -68,33 +71,23 @@ function readAnsweredPatient(pid: Segment, dialect: Dialect): StatedPatient {
   }
 }
 
-function readAppointments(response: Message, patient: Patient, dialect: Dialect): Listed<Appointment> {
+function readOwners(message: Message, dialect: Dialect): readonly Owner[] {
+  return message.all('PID').map((pid) => {
+    const { authority, idType, ...owner } = readAnsweredPatient(pid, dialect);
+    return owner;
+  });
+}
+
+function readAppointments(response: Message, dialect: Dialect): Listed<Claimed<Appointment>> {
   // The index removes the appointments that the result lacks.
   if (response.find('DSC') !== undefined)
     throw new HisError('unknown', 'the list of appointments is incomplete');
-  const read = (group: Message) => {
-    const subjects = group.all('PID').map((pid) => readAnsweredPatient(pid, dialect));
+  const read = (group: Message): Claimed<Appointment> => {
     const status = findAppointmentStatus(group.get('SCH')) ?? 'booked';
-    return {
-      subjects,
-      appointments: status === 'requested' ? [] : [{ ...readSlot(group, dialect), status }],
-    };
+    const item = status === 'requested' ? undefined : { ...readSlot(group, dialect), status };
+    return { item, owners: readOwners(group, dialect) };
   };
-  const records = readEach(getRecords(response, 'SCH'), read, dialect.tally);
-  for (const subject of records.flatMap(({ subjects }) => subjects)) checkSubject(subject, patient);
-  return markPartial(
-    records.flatMap(({ appointments }) => appointments),
-    records.isPartial,
-  );
-}
-
-/** The HIS has changed something, so a response about another patient is not a refusal. */
-function checkChangedPatient(response: Message, patient: Patient, dialect: Dialect): void {
-  try {
-    for (const pid of response.all('PID')) checkSubject(readAnsweredPatient(pid, dialect), patient);
-  } catch (error) {
-    throw error instanceof IdentityError ? new HisError('unknown', error.message) : error;
-  }
+  return readEach(getRecords(response, 'SCH'), read, dialect.tally);
 }
 
 function createOperations(
@@ -102,11 +95,11 @@ function createOperations(
   sender: Sender,
   dialect: Dialect,
   context: AdapterContext,
-): HisAdapter {
+): ProtocolAdapter {
   const { clock } = context;
   const change = (request: Change, exchange: WriteExchange): Promise<Appointment> =>
     sender.send(buildChange(exchange.writeId, request, dialect), exchange, (response) => {
-      checkChangedPatient(response, request.patient, dialect);
+      checkWritten(() => readOwners(response, dialect), request.patient);
       const sch = response.find('SCH');
       const status = sch === undefined ? undefined : findAppointmentStatus(sch);
       if (status !== undefined && !CONFIRMING_STATUSES[request.kind].includes(status))
@@ -160,7 +153,7 @@ function createOperations(
       const nowWallMs = clock.wallMs();
       const range = { fromWallMs: nowWallMs - DAY_MS, toWallMs: nowWallMs + APPOINTMENT_DAYS * DAY_MS };
       const request = buildScheduleQuery(createControlId(), { ...range, patient, nowWallMs }, dialect);
-      return sender.send(request, exchange, (response) => readAppointments(response, patient, dialect));
+      return sender.send(request, exchange, (response) => readAppointments(response, dialect));
     },
     listSlots: (query, exchange) => {
       const request = buildScheduleQuery(createControlId(), { ...query, nowWallMs: clock.wallMs() }, dialect);
@@ -255,7 +248,9 @@ export function createHl7Adapter(config: Hl7Config, context: AdapterContext): Hi
   const { connector, clock } = context;
   const sender = outbound && new Sender({ config, outbound, timestamps, connector, clock });
   return {
-    ...(sender === undefined ? {} : createOperations(config, sender, dialect, context)),
+    ...(sender === undefined
+      ? {}
+      : tieAnswers(config, context, createOperations(config, sender, dialect, context))),
     ...(inbound === undefined ? {} : createListener(config, inbound, dialect, context)),
   };
 }

@@ -15,6 +15,7 @@ export interface InterfaceLinksOptions {
   readonly messages: MessageLog;
   readonly reviews: ReviewList;
   readonly counts: InputCounts;
+  readonly listHolders: NonNullable<AdapterContext['listHolders']>;
   readonly breakerOpenMs: number;
 }
 
@@ -79,6 +80,7 @@ export class InterfaceLinks {
       clock,
       log,
       tally: counts.tallyOf(config.id),
+      listHolders: this.#options.listHolders,
     }).catch((error: unknown): HisAdapter => {
       log.error({ err: error }, 'cannot create the adapter');
       return { test: () => Promise.reject(new HisError('notSent', describeErrorChain(error))) };

@@ -12,14 +12,15 @@ import {
   SERVICE_PLACEHOLDERS,
   statusesOf,
 } from '#cluster/schema/his-catalogue.js';
+import { CONSTANT, findKeyGap, keysOf, lacksPatientId, listPlaceholders } from '#cluster/schema/his-keys.js';
 import type { InterfaceOfKind, MappedConfig, MappedOperation } from '#cluster/schema/interfaces.js';
 import type { Problem } from '#cluster/schema/problems.js';
 import { Timestamps } from '../../../base/hl7/timestamp.js';
 import { hisHints } from '../../his/model/hints.js';
 import { parseJsonMessage } from './json.js';
-import { CONSTANT, splitTranslation } from './mapped-record.js';
+import { splitTranslation } from './mapped-record.js';
 import { findStatementProblem } from './sql/check-statement.js';
-import { fillTemplate, listPlaceholders, renderRequest } from './template.js';
+import { fillTemplate, renderRequest } from './template.js';
 import { splitCodes } from './transport.js';
 import { parseXml, parseXmlMessage } from './xml.js';
 
@@ -133,19 +134,26 @@ function checkNames(path: string, given: object, allowed: readonly string[]): Pr
   );
 }
 
+function checkKeys({ kind }: MappedConfig, at: string, operation: MappedOperation): Problem[] {
+  const gap = findKeyGap(kind, operation);
+  const en = fillHint(hisHints.insertPlaceholder, { placeholders: keysOf(operation.name).join(', ') });
+  switch (gap?.lacks) {
+    case undefined:
+      return [];
+    case 'request':
+      return unless(false, `${at}.template`, 'does not say which patient is meant', { en });
+    case 'selected':
+      return unless(false, `${at}.template`, 'returns its own key', hisHints.keyInCondition);
+    case 'record':
+      return unless(false, `${at}.fields.${gap.field}`, 'must say whose the record is', hisHints.repeatKey);
+  }
+}
+
 function checkCompleteness({ kind }: MappedConfig, at: string, operation: MappedOperation): Problem[] {
   const { name, itemsPath, fields, statuses, template = '', path = '' } = operation;
-  const { mode, record, takes = [] } = OPERATIONS[name];
+  const { mode } = OPERATIONS[name];
   const [firstStatus] = statusesOf(name);
-  const namesPatient = listPlaceholders(template + path).some((one) => takes.includes(one));
   return [
-    // Such a query would put everybody's records on each card.
-    ...unless(
-      namesPatient || mode !== 'query' || record === 'slot',
-      `${at}.template`,
-      'does not say which patient is meant',
-      { en: fillHint(hisHints.insertPlaceholder, { placeholders: takes.join(', ') }) },
-    ),
     // A poll is sent once for each day.
     ...unless(
       mode !== 'poll' || listPlaceholders(template + path).includes('from'),
@@ -281,9 +289,18 @@ export function checkMapping(config: MappedConfig): readonly Problem[] {
         ),
         ...checkRequest(config, at, operation),
         ...checkCompleteness(config, at, operation),
+        ...checkKeys(config, at, operation),
         ...checkReading(config, at, operation),
       ];
     }),
+    ...(kind === 'http' ? config.requests : []).flatMap((request, index) =>
+      unless(
+        !lacksPatientId(request),
+        `requests[${String(index)}].results`,
+        'lacks patientId',
+        hisHints.repeatPatientId,
+      ),
+    ),
     ...unless(hasWork, 'operations', 'is empty', configHints.operations),
     ...unless(
       kind !== 'soap' || names.includes('test'),

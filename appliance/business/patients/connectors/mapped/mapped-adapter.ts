@@ -1,5 +1,4 @@
 /** The adapter for a HIS that is described by a mapping: database views, or an XML or JSON service (docs/integrator/mapped.md). */
-import { findResidentId } from '#cluster/base/written-text.js';
 import type { Appointment, Patient, Slot } from '#cluster/contracts/patient.js';
 import type { OperationName } from '#cluster/schema/his-catalogue.js';
 import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
@@ -12,11 +11,10 @@ import {
   type HisEvent,
   type Poll,
   type PolledRow,
-  type StatedPatient,
+  type ProtocolAdapter,
 } from '../his-adapter.js';
-import { checkSubject } from '../../patient-index/decide-identity.js';
 import { readEach } from '../read-each.js';
-import { isSameNumber, present } from '../records.js';
+import { checkWritten, tieAnswers } from '../tie-answers.js';
 import { JsonService } from './json-service.js';
 import { MappedRecord } from './mapped-record.js';
 import {
@@ -93,24 +91,14 @@ function visitValues(patient: Patient, slot: Slot): Values {
 function createOperations(
   call: Call,
   { tally }: AdapterContext,
-): Required<Pick<HisAdapter, Extract<OperationName, keyof HisAdapter>>> {
-  /** A service that ignores a parameter returns strangers, so the answer is checked against the question. */
-  const find =
-    (name: OperationName, key: string, matches: (patient: StatedPatient, wanted: string) => boolean) =>
-    async (wanted: string, exchange: Exchange) => {
-      const patients = readEach(await call(name, { [key]: wanted }, exchange), readPatient, tally);
-      if (patients.every((patient) => matches(patient, wanted))) return patients;
-      throw new HisError('unknown', `${name}: the response has a patient without the requested ${key}`);
-    };
+): Required<Pick<ProtocolAdapter, Extract<OperationName, keyof HisAdapter>>> {
+  const find = (name: OperationName, key: string) => async (wanted: string, exchange: Exchange) =>
+    readEach(await call(name, { [key]: wanted }, exchange), readPatient, tally);
   const list =
     <Item>(name: OperationName, read: (record: MappedRecord) => Item | undefined) =>
     async (patient: Patient, exchange: Exchange) => {
-      const records = await call(name, patientValues(patient), exchange);
-      for (const record of records) {
-        const id = record.findPatientId('patientId') ?? patient.id;
-        checkSubject({ id, ...present({ name: record.find('patientName') }) }, patient);
-      }
-      return readEach(records, read, tally);
+      const claim = (record: MappedRecord) => ({ item: read(record), owners: record.listOwners() });
+      return readEach(await call(name, patientValues(patient), exchange), claim, tally);
     };
   const poll =
     (name: OperationName): Poll =>
@@ -127,15 +115,9 @@ function createOperations(
       await call('test', {}, exchange);
       return 'the test request was accepted';
     },
-    findPatients: find('findPatients', 'phone', ({ phones = [] }, wanted) =>
-      phones.some((one) => isSameNumber(one, wanted)),
-    ),
-    findPatientsByIdNumber: find(
-      'findPatientsByIdNumber',
-      'idNumber',
-      ({ idNumber }, wanted) => idNumber === (findResidentId(wanted) ?? wanted),
-    ),
-    findPatientsById: find('findPatientsById', 'patientId', ({ id }, wanted) => id === wanted),
+    findPatients: find('findPatients', 'phone'),
+    findPatientsByIdNumber: find('findPatientsByIdNumber', 'idNumber'),
+    findPatientsById: find('findPatientsById', 'patientId'),
     listAppointments: list('listAppointments', readAppointment),
     listReports: list('listReports', readReport),
     listMedication: list('listMedication', readMedication),
@@ -150,6 +132,7 @@ function createOperations(
     book: async (patient, slot, exchange) => {
       const [record] = await call('book', { ...visitValues(patient, slot), slotId: slot.id }, exchange);
       if (record === undefined) throw new HisError('unknown', 'book: the response has no appointment');
+      checkWritten(() => record.listOwners(), patient);
       return readBooking(record, slot);
     },
     confirm: change('confirm'),
@@ -188,9 +171,9 @@ export function createMappedAdapter(config: Config, context: AdapterContext): Hi
     const items = await transport.call(operation, { ...values, now: context.clock.wallMs() }, exchange);
     return items.map((item) => new MappedRecord(item, operation, context));
   }, context);
-  return {
+  return tieAnswers(config, context, {
     ...(transport.test && { test: transport.test.bind(transport) }),
     ...(transport.request && { request: transport.request.bind(transport) }),
     ...Object.fromEntries(Object.entries(operations).filter(([name]) => findOperation(name) !== undefined)),
-  };
+  });
 }

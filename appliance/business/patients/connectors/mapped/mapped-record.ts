@@ -1,16 +1,15 @@
 /** Reads the mapped fields of one row or element. No error quotes more than a short code. */
 import { plainText } from '#cluster/base/written-text.js';
 import { fieldsOf, type FieldKind, type FieldName } from '#cluster/schema/his-catalogue.js';
+import { CONSTANT } from '#cluster/schema/his-keys.js';
 import type { MappedOperation } from '#cluster/schema/interfaces.js';
+import { isKey, type Owner } from '../../patient-index/decide-owner.js';
 import { EntryError, IdentityError, type AdapterContext } from '../his-adapter.js';
-import { REGION_CODE, shorten } from '../records.js';
+import { present, REGION_CODE, shorten } from '../records.js';
 import { quoteCode, splitCodes, type Item } from './transport.js';
 import { findWrittenTime, type WrittenTime } from './written-time.js';
 
 export type ReadContext = Pick<AdapterContext, 'timeZone' | 'tally'>;
-
-/** In place of a column or a path, it gives every record the same value. */
-export const CONSTANT = /^'([^']*)'$/;
 
 /** Each returns undefined for an unusable value. */
 const TYPES: Readonly<Record<NonNullable<FieldKind['type']>, (text: string) => string | number | undefined>> =
@@ -55,14 +54,26 @@ export class MappedRecord {
     return [...new Set(this.#read(field))].filter(Boolean);
   }
 
-  /** @throws IdentityError if the path selects different IDs. */
-  findPatientId(field: 'id' | 'patientId'): string | undefined {
+  /** @throws HisError unless the record has exactly one ID. A constant says nothing about the record. */
+  getPatientId(field: 'id' | 'patientId'): string {
     const [id, ...others] = this.list(field);
-    if (others.length === 0) return id;
-    throw new IdentityError(
-      'ambiguous',
-      `${this.operation.name}: the field "${field}" has several values; select the hospital's authority in its path`,
-    );
+    if (others.length > 0)
+      throw new IdentityError(
+        'ambiguous',
+        `${this.operation.name}: the field "${field}" has several values; select the hospital's authority in its path`,
+      );
+    return isKey(id) && !CONSTANT.test(this.operation.fields[field] ?? '')
+      ? id
+      : this.fail(field, 'is empty');
+  }
+
+  /** Returns each patient whom the record names. */
+  listOwners(): readonly Owner[] {
+    const name = present({ name: this.#findOnly('patientName') });
+    return [
+      ...this.list('patientId').map((id) => ({ ...name, id })),
+      ...this.list('patientIdNumber').map((idNumber) => ({ ...name, idNumber })),
+    ];
   }
 
   /** @param day For a time without a date. */

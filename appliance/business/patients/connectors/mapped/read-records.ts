@@ -44,7 +44,7 @@ export function readPatient(record: MappedRecord): StatedPatient {
     idNumber: record.findStated('idNumber'),
   };
   return {
-    id: record.findPatientId('id') ?? record.get('id'),
+    id: record.getPatientId('id'),
     ...(record.findStated('phones') !== undefined && { phones: readPhones(record, 'phones') }),
     ...readDemographics(written, tally),
     ...readDeath(record.find('deceased'), readDate(record, 'deathDate'), tally),
@@ -198,7 +198,7 @@ function readItemEvent(record: MappedRecord, patientId: string): HisEvent | unde
 export function readEvents(record: MappedRecord): readonly HisEvent[] {
   if (OPERATIONS[record.operation.name].record === 'patient')
     return [{ kind: 'patient', patient: readPatient(record), corrects: 'one' }];
-  const id = record.findPatientId('patientId') ?? record.get('patientId');
+  const id = record.getPatientId('patientId');
   const event = readItemEvent(record, id);
   if (event === undefined) return [];
   const phones = readPhones(record, 'patientPhones');

@@ -1,11 +1,10 @@
 /** Fills in templates. Every value is escaped, so that it cannot change the structure of a message. */
+import { PLACEHOLDER } from '#cluster/schema/his-keys.js';
 import type { Timestamps } from '../../../base/hl7/timestamp.js';
 
 /** A number is a wall time in milliseconds. */
 export type Values = Readonly<Record<string, string | number | undefined>>;
 
-/** `{{name}}`, or `{{name:yyyy-MM-dd HH:mm}}` for a time. */
-export const PLACEHOLDER = /\{\{([^{}:]*)(?::([^{}]*))?\}\}/g;
 const DEFAULT_TIME_FORMAT = 'yyyyMMddHHmmss';
 /** The characters that XML 1.0 cannot represent, even as references. */
 const ILLEGAL = /[^\t\n\r\x20-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
@@ -32,10 +31,6 @@ export function writeValue(value: Values[string], format: string, timestamps: Ti
     const start = DEFAULT_TIME_FORMAT.indexOf(part);
     return timestamp.slice(start, start + part.length);
   });
-}
-
-export function listPlaceholders(template: string): readonly string[] {
-  return [...template.matchAll(PLACEHOLDER)].map(([, name = '']) => name);
 }
 
 export function fillTemplate(

@@ -49,6 +49,18 @@ export const hisHints = defineHints('his', {
     en: 'Insert one of these placeholders: {placeholders}.',
     zh: '请插入以下占位符之一：{placeholders}。',
   },
+  repeatKey: {
+    en: "Map the HIS's patient ID as the answer states it. A query may instead map both the ID card number and the name.",
+    zh: '请映射响应中的院内患者 ID；查询类服务也可以改为同时映射患者身份证号和患者姓名。',
+  },
+  keyInCondition: {
+    en: 'Use the placeholder only after FROM, and select the column that holds the key.',
+    zh: '占位符只能用在 FROM 之后，请直接查询保存该标识的列。',
+  },
+  repeatPatientId: {
+    en: 'Add patientId to the results, and have the service state whose data it returns.',
+    zh: '请在返回字段中加入 patientId，并让对方服务在响应中注明数据属于哪位患者。',
+  },
   codeOnce: { en: 'Give each code only one meaning.', zh: '每个代码只能对应一种含义。' },
   pushToken: {
     en: 'Enter at least 20 random letters and digits, and give them to the sender.',

@@ -2,7 +2,7 @@ import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { HIS_APPROVALS } from '../model/approvals.ts';
 import { INTERFACE_VIEWERS } from '../model/roles.ts';
-import { FileChangesTodo } from './file-changes-todo.tsx';
+import { InterfacesTodo } from './todo.tsx';
 
 export const his: UiFeature = {
   approvals: HIS_APPROVALS,
@@ -14,7 +14,7 @@ export const his: UiFeature = {
       title: 'nav.interfaces',
       component: lazyPage(() => import('./interfaces-page.tsx')),
       roles: INTERFACE_VIEWERS,
-      todo: FileChangesTodo,
+      todo: InterfacesTodo,
     },
   ],
 };

@@ -1,8 +1,9 @@
 /** Shows each interface with its health on every node, and lets an operator change and test it. */
 import type { UseQueryResult } from '@tanstack/react-query';
-import { Badge, Button, Card, Dropdown, Space, Tag } from 'antd';
+import { Alert, Badge, Button, Card, Dropdown, Space, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { capabilitiesOf } from '#cluster/schema/his-capabilities.ts';
+import { listSwitchedOff } from '#cluster/schema/his-keys.ts';
 import type { InterfaceKind } from '#cluster/schema/interfaces.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
@@ -104,6 +105,8 @@ function InterfaceCard(props: {
   const { waiting = 0, dead = 0 } = rows.find(({ status }) => status !== undefined)?.status?.backlog ?? {};
   const unindexed = rows.find(({ status }) => status?.unindexed !== undefined)?.status?.unindexed;
   const capabilities = capabilitiesOf(config).map((name) => t(`hisOperation.${name}`));
+  const { operations, requests } = listSwitchedOff(config);
+  const switchedOff = [...operations.map((name) => t(`hisOperation.${name}`)), ...requests];
   const test = (): void => {
     setResults([]);
     send(() => callApi('POST /api/his/test', { body: { config } }), setResults);
@@ -161,6 +164,15 @@ function InterfaceCard(props: {
           </span>
         ) : null}
       </Space>
+      {switchedOff.length > 0 && (
+        <Alert
+          className="gap-above"
+          type="warning"
+          showIcon
+          title={t('hisKeys.switchedOff', { names: switchedOff.join(' · ') })}
+          description={t('hisKeys.fix')}
+        />
+      )}
       {capabilities.length > 0 && (
         <div className="hint gap-above">
           {t('hisFeatures.capabilities', { names: capabilities.join(' · ') })}

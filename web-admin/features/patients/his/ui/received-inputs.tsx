@@ -1,6 +1,7 @@
 /** Shows the assigning authorities and the unusable values of one interface, and asks which authority is the hospital's. */
 import { Alert, Space, Tag } from 'antd';
 import type { ReactNode } from 'react';
+import { OPERATION_NAMES } from '#cluster/schema/his-catalogue.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
@@ -45,6 +46,8 @@ interface Props {
 export function ReceivedInputs({ config, save }: Props): ReactNode {
   const { t, language, dateTime } = useTranslator();
   const describe = (location: string): string => {
+    const operation = OPERATION_NAMES.find((name) => name === location);
+    if (operation !== undefined) return t(`hisOperation.${operation}`);
     const mapped = findMappedField(location);
     return mapped === undefined
       ? location

@@ -2,7 +2,7 @@
  * Accepts only a single SELECT. The account's rights and the read-only transaction are the main protection, but SQL Server has
  * no such transaction and needs no semicolon between statements. Pure.
  */
-import { PLACEHOLDER } from '../template.js';
+import { PLACEHOLDER } from '#cluster/schema/his-keys.js';
 
 /** The dialects disagree on escapes and on quotes inside quotes, so neither is accepted. */
 const QUOTED = /(?<![qQ])'[^'"`[\]\\]*'|"[^'"`[\]\\]*"|`[^'"`[\]\\]*`|\[[^'"`[\]\\]*\]/g;

@@ -4,10 +4,11 @@ import { bulkhead } from 'cockatiel';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Destination } from '#cluster/outbound/connector.js';
 import { OPERATIONS } from '#cluster/schema/his-catalogue.js';
+import { PLACEHOLDER } from '#cluster/schema/his-keys.js';
 import type { InterfaceOfKind, MappedOperation } from '#cluster/schema/interfaces.js';
 import type { Timestamps } from '../../../../base/hl7/timestamp.js';
 import { HisError, TooLargeError, type AdapterContext, type Exchange } from '../../his-adapter.js';
-import { PLACEHOLDER, writeValue, type Values } from '../template.js';
+import { writeValue, type Values } from '../template.js';
 import type { Item, Transport } from '../transport.js';
 import type { Driver, Query } from './driver.js';
 

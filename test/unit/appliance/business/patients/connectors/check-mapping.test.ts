@@ -84,7 +84,11 @@ spec('a mapping', (it) => {
     assert.is(featuresOf(VIEWS), 'screenPop');
     assert.equal(listMissing('booking', capabilitiesOf(slots)), [['book']]);
     assert.is(
-      featuresOf(slots, { kind: 'soap', uses: ['booking'], operations: [{ name: 'book' }] }),
+      featuresOf(slots, {
+        kind: 'soap',
+        uses: ['booking'],
+        operations: [{ name: 'book', template: '{{patientId}}' }],
+      }),
       'booking',
     );
     assert.is(featuresOf(pushConfig(2580)), 'appointments,reminders,followUp');

@@ -33,7 +33,7 @@ const FIND = {
 const APPOINTMENTS = {
   name: 'listAppointments',
   path: '/{{patientId}}',
-  fields: same('id start period end status'),
+  fields: same('id start period end status patientId'),
   statuses: { booked: '1' },
 };
 
@@ -68,10 +68,12 @@ spec('mapped times', (it) => {
       '20270102 0800-0830',
       '2027/1/2 8点至8点半',
     ];
-    const rows = written.map((text) => `<Row><Id>A1</Id><Period>${text}</Period></Row>`).join('');
+    const rows = written
+      .map((text) => `<Row><Id>A1</Id><Pid>P1</Pid><Period>${text}</Period></Row>`)
+      .join('');
     const body = `<Envelope><Body><r><x><![CDATA[<m><acknowledgement typeCode="AA"/>${rows}</m>]]></x></r></Body></Envelope>`;
     const config = soapConfig((await serveHttp(t, () => ({ body }))).url);
-    const fields = { id: 'Id', start: 'Period', status: "'1'" };
+    const fields = { id: 'Id', start: 'Period', status: "'1'", patientId: 'Pid' };
     const list = {
       name: 'listAppointments',
       template: '<a>{{patientId}}</a>',
@@ -123,7 +125,7 @@ spec('mapped times', (it) => {
       '2027-01-02 08:00:00 CST',
       ['2027-01-02 08:00', '2027-01-03 08:00'],
     ];
-    const good = { id: 'A1', start: '2027-01-02 00:00:00', period: 'AM', status: 1 };
+    const good = { id: 'A1', start: '2027-01-02 00:00:00', period: 'AM', status: 1, patientId: 'P1' };
     const rows = [
       ...starts.map((start) => ({ id: 'A0', start, status: 1 })),
       { ...good, status: 7 },
@@ -191,8 +193,8 @@ spec('mapped sessions', (it) => {
     const book = async (answer: object) => {
       const operation = {
         name: 'book',
-        template: '{"slot":"{{slotId}}"}',
-        fields: same('id queueNumber start period end'),
+        template: '{"slot":"{{slotId}}","patient":"{{patientId}}"}',
+        fields: same('id queueNumber start period end patientId'),
       };
       const { adapter } = await openJson(t, ok({ id: 'A1', queueNumber: 18, ...answer }), operation);
       return adapter.book!(PATIENT, SESSION, createExchange());
@@ -206,6 +208,7 @@ spec('mapped sessions', (it) => {
       assert.equal(await book(answer), { ...booked, ...period('10:30', '11:00') });
     assert.equal(await book({ start: '2027-01-02' }), booked);
     assert.match(await outcomeOf(book({ period: '稍后' })), /^unknown: book.period/);
+    assert.match(await outcomeOf(book({ patientId: 'P2' })), /^unknown.*another patient/);
   });
 });
 
@@ -258,7 +261,7 @@ spec('a mapped JSON service', (it) => {
       const operation = { name, path: `?q={{${key}}}`, fields: { ...FIND.fields, idNumber: 'idNumber' } };
       const { adapter } = await openJson(t, ok([{ ...ROW, idNumber }]), operation);
       assert.equal(await adapter[name]!(own, createExchange()), [{ ...CARD, idNumber }]);
-      assert.match(await outcomeOf(adapter[name]!('13900000000', createExchange())), /without the requested/);
+      assert.match(await outcomeOf(adapter[name]!('13900000000', createExchange())), /repeats the key/);
     }
   });
 
@@ -280,7 +283,10 @@ spec('a mapped JSON service', (it) => {
       [`/${encodeURIComponent(id)}`, { id, key: 's3cret' }, { id }],
     );
     assert.not.match(exchange.log.join(), 's3cret');
-    assert.match(await outcomeOf(adapter.listAppointments!({ id: '..' }, exchange)), /^refused/);
+    assert.match(
+      await outcomeOf(adapter.listAppointments!({ id: 'P1..' }, exchange)),
+      /^refused.*out of the URL/,
+    );
   });
 
   it("lists a day's appointments with their patients, and says that the list is incomplete", async (t) => {

@@ -26,15 +26,15 @@ const CANCEL: MappedOperation = {
   name: 'cancel',
   action: 'Cancel',
   template:
-    '<?xml version="1.0"?><a name="{{patientName}}" at="{{start:yyyy-MM-dd HH:mm}}">{{patientName}}</a>',
+    '<?xml version="1.0"?><a id="{{appointmentId}}" name="{{patientName}}" at="{{start:yyyy-MM-dd HH:mm}}">{{patientName}}</a>',
   fields: {},
   statuses: {},
 };
 const LIST: MappedOperation = {
   name: 'listAppointments',
-  template: '<a/>',
+  template: '<a>{{patientId}}</a>',
   itemsPath: '//row',
-  fields: { id: '@id', start: '@start', status: '@status', departmentName: '.' },
+  fields: { id: '@id', start: '@start', status: '@status', departmentName: '.', patientId: '/m/@patient' },
   statuses: { booked: '0, 1', ignored: '9' },
 };
 
@@ -42,7 +42,9 @@ const envelope = (body: string): string =>
   `<s:Envelope xmlns:s="http://schemas.xmlsoap.org/soap/envelope/"><s:Body>${body}</s:Body></s:Envelope>`;
 const nested = (xml: string): string => envelope(`<r xmlns="urn:x"><return><![CDATA[${xml}]]></return></r>`);
 const result = (code: string, rows = ''): string =>
-  nested(`<?xml version="1.0"?><m xmlns="urn:hl7-org:v3"><acknowledgement typeCode="${code}"/>${rows}</m>`);
+  nested(
+    `<?xml version="1.0"?><m xmlns="urn:hl7-org:v3" patient="P1"><acknowledgement typeCode="${code}"/>${rows}</m>`,
+  );
 const fault = (code: string): Reply => ({
   status: 500,
   body: envelope(`<s:Fault><faultcode>${code}</faultcode><faultstring>王芳</faultstring></s:Fault>`),
@@ -166,7 +168,7 @@ spec('SOAP adapter', (it) => {
       deceased: 'dead',
     };
     const operations: MappedOperation[] = [
-      { ...LIST, name: 'findPatients', fields },
+      { ...LIST, name: 'findPatients', template: '<a>{{phone}}</a>', fields },
       { ...LIST, fields: { ...LIST.fields, patientId: 'id', patientName: 'name' } },
     ];
     let content =
@@ -236,7 +238,7 @@ spec('SOAP adapter', (it) => {
         ...LIST,
         template: '<a>',
         itemsPath: 'count(row)',
-        fields: { id: 'v3:id', start: '@[' },
+        fields: { id: 'v3:id', start: '@[', patientId: '@patient' },
         statuses: {},
       },
       CANCEL,

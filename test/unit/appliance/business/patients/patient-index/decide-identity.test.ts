@@ -2,7 +2,6 @@
 import { IdentityError } from '#appliance/business/patients/connectors/his-adapter.js';
 import {
   checkIdentity,
-  checkSubject,
   findContradiction,
   isAmong,
   isSameAuthority,
@@ -162,11 +161,5 @@ spec('a refused identity', (it) => {
       stated: { id: 'P1', authority: 'HIS^PI' },
       stored: { ...stored, authority: 'HIS^MR' },
     });
-  });
-
-  it('includes a response with another ID or value than was asked for, whatever its authority', () => {
-    assert.is(findError(checkSubject, { ...WANG, id: 'P2' })?.reason, 'ambiguous');
-    assert.is(findError(checkSubject, { ...WANG, sex: 'male' })?.reason, 'sex');
-    assert.is(findError(checkSubject, { authority: 'LAB' }), undefined);
   });
 });

@@ -94,7 +94,7 @@ cases(
 const mapped = (...names: string[]) => ({
   kind: 'sql',
   uses: ['patients', 'appointments', 'reports'],
-  operations: names.map((name) => ({ name })),
+  operations: names.map((name) => ({ name, fields: { id: 'id', patientId: 'patient' } })),
 });
 
 interface Site {

@@ -2,7 +2,6 @@
 import { parseMessage } from '#appliance/business/base/hl7/message.js';
 import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
 import { decideRelease } from '#appliance/business/patients/access/model/report-release.js';
-import { FhirAdapter } from '#appliance/business/patients/connectors/fhir/fhir-adapter.js';
 import { readEvents } from '#appliance/business/patients/connectors/hl7/read-events.js';
 import { MappedRecord } from '#appliance/business/patients/connectors/mapped/mapped-record.js';
 import { readReport } from '#appliance/business/patients/connectors/mapped/read-records.js';
@@ -13,7 +12,13 @@ import {
 } from '#appliance/business/patients/patient-index/report-history.js';
 import type { Report, ReportMarks } from '#cluster/contracts/patient.js';
 import { BLOOD_COUNT, laboratoryRules } from '#test/support/business/released-reports.js';
-import { createContext, createExchange, fhirConfig, serveHttp } from '#test/support/business/web-adapters.js';
+import {
+  createContext,
+  createExchange,
+  fhirConfig,
+  serveHttp,
+  openFhirAdapter,
+} from '#test/support/business/web-adapters.js';
 import { cases } from '#test/support/cases.js';
 import { hl7, line, obr, obx, pid } from '#test/support/his/hl7-text.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -140,7 +145,7 @@ spec('the release of a report', (it) => {
         ? { status: 404 }
         : { body: { resourceType: 'Bundle', entry: resources.map((resource) => ({ resource })) } },
     );
-    const adapter = new FhirAdapter(fhirConfig(url), createContext());
+    const adapter = openFhirAdapter(fhirConfig(url), createContext());
     const read = async (report: object, result: object) => {
       resources = [
         { ...REPORT, ...report },

@@ -20,6 +20,7 @@ const WORDS = [
   'been corrected',
   '6.2',
   '<i>',
+  'other reports',
 ];
 
 cases(
@@ -27,10 +28,14 @@ cases(
   ({
     step = 'list',
     name = '',
+    isPartial = false,
     ...changes
-  }: Partial<OwnReport> & { step?: 'list' | 'report'; name?: string }) => {
+  }: Partial<OwnReport> & { step?: 'list' | 'report'; name?: string; isPartial?: boolean }) => {
     const report = { ...REPORT, ...changes };
-    const { html } = renderReportPage({ step, session: 's', name, report, reports: [report] }, 'en');
+    const { html } = renderReportPage(
+      { step, session: 's', name, report, reports: [report], isPartial },
+      'en',
+    );
     return WORDS.filter((words) => html.includes(words));
   },
   [
@@ -40,6 +45,11 @@ cases(
       ['血常规', 'Open the report'],
     ],
     ['refers to the doctor if it is withheld', {}, ['血常规', 'contact your doctor']],
+    [
+      'is not called the only one if another was refused',
+      { isPartial: true },
+      ['血常规', 'contact your doctor', 'other reports'],
+    ],
     ['is not called ready too early', { isReady: false }, ['血常规', 'Not ready']],
     [
       'has its kind in place of a sensitive name',

@@ -33,7 +33,7 @@ const PAGES = {
   codeEnded: 'no longer valid',
   withheld: 'not available online now',
   closed: 'has expired',
-  unavailable: 'not available at the moment',
+  unavailable: 'not available online at the moment',
 };
 
 /** Stands in for the identity check, which accepts one date of birth or six digits of the ID, and then one code. */

@@ -20,6 +20,7 @@ cases(
     others?: readonly object[];
     link?: string;
     isLinkSent?: true;
+    isPartial?: true;
   }) => {
     const lines = reportLines({ reports: [{ ...REPORT, ...report }, ...others], ...found } as never);
     return JSON.stringify(lines)
@@ -28,6 +29,11 @@ cases(
   },
   [
     ['is to collect it', {}, 'namedReportReady 血常规 reportAtHospital'],
+    [
+      'is that there may be others',
+      { report: { isReady: false }, isPartial: true },
+      'namedReportPending 血常规 reportsIncomplete',
+    ],
     ['is that it is pending', { report: { isReady: false } }, 'namedReportPending 血常规'],
     [
       'is the link in a chat',

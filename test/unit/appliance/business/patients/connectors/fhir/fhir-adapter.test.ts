@@ -1,5 +1,4 @@
 /** Tests the FHIR adapter against servers that misbehave. test/interop/his-fhir.test.ts uses a real one. */
-import { FhirAdapter } from '#appliance/business/patients/connectors/fhir/fhir-adapter.js';
 import { readPatient } from '#appliance/business/patients/connectors/fhir/read-resources.js';
 import {
   createContext,
@@ -10,6 +9,7 @@ import {
   serveHttp,
   type Reply,
   type Responder,
+  openFhirAdapter,
 } from '#test/support/business/web-adapters.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 
@@ -40,7 +40,7 @@ const bundle = (resources: readonly object[], next?: string): Reply => ({
 
 async function open(t: TestContext, respond: Responder, changes: Parameters<typeof fhirConfig>[1] = {}) {
   const { url, received } = await serveHttp(t, respond);
-  return { adapter: new FhirAdapter(fhirConfig(`${url}/fhir`, changes), createContext()), received };
+  return { adapter: openFhirAdapter(fhirConfig(`${url}/fhir`, changes), createContext()), received };
 }
 
 spec('FHIR adapter', (it) => {
@@ -214,7 +214,7 @@ spec('FHIR adapter', (it) => {
     });
     const [context, exchange] = [createContext(), createExchange()];
     const oauth = { tokenUrl: `${url}/token`, clientId: 'wardline', isSecretInBody: true };
-    const adapter = new FhirAdapter(fhirConfig(url, { oauth, secrets: { clientSecret: 's3cret' } }), context);
+    const adapter = openFhirAdapter(fhirConfig(url, { oauth, secrets: { clientSecret: 's3cret' } }), context);
     const countTokens = () => adapter.findPatients(NUMBER, exchange).then(() => issued);
     assert.equal([await countTokens(), await countTokens()], [1, 1]);
     await context.clock.advance(59_000);

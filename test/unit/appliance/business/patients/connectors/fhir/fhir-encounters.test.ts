@@ -1,7 +1,12 @@
 /** The shapes in which a FHIR server may describe a stay. test/contract/channels/follow-up-fhir.test.ts enrols them. */
-import { FhirAdapter } from '#appliance/business/patients/connectors/fhir/fhir-adapter.js';
 import type { Encounter } from '#cluster/contracts/patient.js';
-import { createContext, createExchange, fhirConfig, serveHttp } from '#test/support/business/web-adapters.js';
+import {
+  createContext,
+  createExchange,
+  fhirConfig,
+  serveHttp,
+  openFhirAdapter,
+} from '#test/support/business/web-adapters.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const coded = (code: string) => ({ coding: [{ code }] });
@@ -103,7 +108,7 @@ spec('FHIR encounters', (it) => {
       const body = { resourceType: 'Bundle', entry: all.map((resource) => ({ resource })) };
       const { url } = await serveHttp(t, () => ({ body }));
       const query = { feed: 'Encounter', sinceWallMs: 0, known: new Set<string>() } as const;
-      const page = await new FhirAdapter(fhirConfig(url), createContext()).listChanges(
+      const page = await openFhirAdapter(fhirConfig(url), createContext()).listChanges(
         query,
         createExchange(),
       );

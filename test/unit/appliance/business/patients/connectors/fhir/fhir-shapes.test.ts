@@ -1,5 +1,4 @@
 /** The shapes in which a FHIR server may send the elements that Wardline reads, and lists with an unusable entry. */
-import { FhirAdapter } from '#appliance/business/patients/connectors/fhir/fhir-adapter.js';
 import {
   createContext,
   createExchange,
@@ -9,6 +8,7 @@ import {
   PATIENT_ID_SYSTEM,
   serveHttp,
   type Responder,
+  openFhirAdapter,
 } from '#test/support/business/web-adapters.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 
@@ -56,7 +56,7 @@ async function serve(t: TestContext, respond: Responder, changes: Parameters<typ
     if (kind !== 'authority') counted.push(`${kind} ${name}`);
   };
   const context = { ...createContext(), tally };
-  return { adapter: new FhirAdapter(fhirConfig(url, changes), context), counted, received, context };
+  return { adapter: openFhirAdapter(fhirConfig(url, changes), context), counted, received, context };
 }
 
 /** Answers every search with `entries`, and a read with one of `separate`. */
@@ -174,13 +174,16 @@ spec('FHIR as servers send it', (it) => {
     ['Appointment.id', { id: 'a'.repeat(66) }],
     ['Appointment.start', { start: '2027-03-02T09:30:00' }],
     ['Appointment.start', { start: '2027-02-30T09:30:00+08:00' }],
-    ['Appointment.participant', { participant: [part({ display: '测甲' })] }],
+    [undefined, { participant: [part({ display: '测甲' })] }],
     ['Appointment.modifierExtension', { modifierExtension: [{ url: 'urn:example:void' }] }],
   ] as const)
     it(`shows the good appointment beside one with ${JSON.stringify(changes).slice(0, 45)}`, async (t) => {
       const { adapter, counted } = await open(t, [appointment([], { id: 'a0', ...changes }), appointment()]);
       const found = await adapter.listAppointments(PATIENT, createExchange());
-      assert.equal([found.map(({ id }) => id), counted], [['a1'], [`entry ${element}`]]);
+      assert.equal(
+        [found.map(({ id }) => id), counted],
+        [['a1'], [element ? `entry ${element}` : 'owner listAppointments']],
+      );
     });
 
   it('loses only the unusable patient, slot, report or prescription', async (t) => {

@@ -146,7 +146,9 @@ spec('the HL7 adapter', (it) => {
     const server = createServer((socket) => {
       socket.once('data', (request) => {
         const [, , , , , , , , type = '', controlId = ''] = request.toString().split('|');
-        const [reply, rest] = type.startsWith('SQM') ? ['SQR', records] : ['RSP', 'PID|1\rPID|2||P1\r'];
+        const [reply, rest] = type.startsWith('SQM')
+          ? ['SQR', records]
+          : ['RSP', 'PID|1\rPID|2||P1||||||||||13900000006\r'];
         socket.end(frame(Buffer.from(`MSH|^~\\&|HIS||||||${reply}|1|P|2.5\rMSA|AA|${controlId}\r${rest}`)));
       });
     });
