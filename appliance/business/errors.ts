@@ -89,6 +89,15 @@ export const businessErrors = defineErrors({
     },
     note: 'A bulk load has the wrong format, interface, export time or node.',
   },
+  HIS_FILES_FULL: {
+    message: 'at most {files} files, with {mebibytes} MiB after compression, can wait for approval',
+    action:
+      'Have a waiting file approved, or discard one and wait ten minutes. Split a file that is too large.',
+    retryable: false,
+    page: {
+      zh: '待审批的文件最多 {files} 个，压缩后共 {mebibytes} MiB。请先审批已有的文件，或丢弃后等待十分钟。过大的文件请拆分导入。',
+    },
+  },
   HIS_NO_SUCH_INTERFACE: {
     message: 'the interface "{id}" does not exist',
     action: 'Choose one from the list; another user may have removed it.',

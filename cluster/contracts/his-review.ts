@@ -8,7 +8,7 @@ import type { Patient } from './patient.js';
 export type Contradiction = 'authority' | 'name' | 'sex' | 'birthDate' | 'idNumber';
 /**
  * `unapplied`: the message was acknowledged, and could not be indexed for a reason other than its patient.
- * `fileChange`: it came from a file, and needs a second person.
+ * `fileChange`: release 1.3.0 has held it, because it came from a file. A replay passes it on to a second person.
  */
 export type ReviewReason =
   | Contradiction
@@ -42,26 +42,6 @@ export interface ReviewContent {
   /** The patient according to the message and according to the index, if they contradict each other. */
   readonly stated?: Identity;
   readonly stored?: Identity;
-}
-
-export const FILE_CHANGE_KINDS = ['merge', 'replace', 'phone', 'birthDate', 'idNumber'] as const;
-
-/** A file's change to who a known patient is, or to what identifies that patient. Contains patient data. */
-export interface FileChange {
-  readonly kind: (typeof FILE_CHANGE_KINDS)[number];
-  readonly patientId: string;
-  readonly name: string;
-  /** The new value. For a merge or a new patient ID, the ID and the name of the record that remains. */
-  readonly value: string;
-}
-
-export interface HeldFileRecord {
-  readonly id: string;
-  /** Changes with the other values, so that an approval covers only what its approver saw. */
-  readonly version: string;
-  /** An account ID; empty if it was not recorded. */
-  readonly loadedBy: string;
-  readonly changes: readonly FileChange[];
 }
 
 export type UnusableValue =
@@ -117,11 +97,8 @@ export const HIS_REVIEW_CONTRACT = {
   reviews: method({}).returns<{
     readonly entries: readonly ReviewEntry[];
     readonly count: number;
-    readonly fileChangeCount: number;
     readonly heldChanges?: readonly HeldChanges[];
   }>(),
-  /** Lists the 100 oldest records of files that need a second person, or the one with this ID if it does. */
-  fileChanges: method({ id: optional(id) }).returns<{ readonly records: readonly HeldFileRecord[] }>(),
   reviewContent: method({ id }).returns<ReviewContent>(),
   /**
    * Reads a message again with the current settings, and stores it.
@@ -129,13 +106,11 @@ export const HIS_REVIEW_CONTRACT = {
    * - `confirm`: it is about the patient that it names, despite the contradiction.
    * - `assign`: it is about the patient `patientId`, whom it must not contradict.
    * - `replace`: the index has another person under this ID, whose details and items are removed.
-   * - `approve`: a second person accepts the changes of the `HeldFileRecord` that has this `version`.
    * @throws HIS_STILL_REFUSED
    */
   resolveReview: method({
     id,
-    action: oneOf('replay', 'confirm', 'assign', 'replace', 'approve'),
-    version: optional(id),
+    action: oneOf('replay', 'confirm', 'assign', 'replace'),
     patientId: optional(text(200)),
   }).returns<{ readonly patientRefs: readonly string[] }>(),
   discardReview: method({ id }).returns<{ readonly done: true }>(),

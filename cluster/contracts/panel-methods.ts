@@ -34,6 +34,8 @@ export const PANEL_METHODS = {
     'discard',
     'reviews',
     'discardReview',
+    'loadedFiles',
+    'discardFile',
     'decideHeldChanges',
     'inputCounts',
     'deskAbilities',

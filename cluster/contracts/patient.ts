@@ -58,7 +58,7 @@ export interface Appointment extends Slot {
   /** `confirmed`: the patient has said that they will attend. */
   /** `requested`: pending or on the waiting list, so its time does not hold. */
   readonly status: 'requested' | 'booked' | 'confirmed' | 'cancelled' | 'noShow' | 'fulfilled';
-  /** Only a loaded file says that it is this patient's, so Wardline neither cancels nor moves it. */
+  /** Only a file that release 1.3.0 has loaded says that it is this patient's, so Wardline neither cancels nor moves it. */
   readonly isOnlyInFile?: boolean;
   /** The patient's number within the session, such as `18` or `A018`. */
   readonly queueNumber?: string;

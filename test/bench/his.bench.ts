@@ -36,7 +36,10 @@ export const metrics: Metrics = {
     unit: 'messages/s',
     help: 'hl7PerSecond while the DR node leads the store, over a WAN with a round trip of 30 ms',
   },
-  bulkPatientsPerSecond: { unit: 'patients/s', help: 'an HL7 batch file loaded on the interfaces page' },
+  bulkPatientsPerSecond: {
+    unit: 'patients/s',
+    help: 'an HL7 batch file uploaded on the interfaces page, approved and stored',
+  },
   ringDelayWithHungHisMs: {
     unit: 'ms',
     help: 'time from the trunk INVITE to the INVITE at a seat at 5 calls/s, while lookups wait for a hung HIS',
@@ -120,6 +123,14 @@ async function measureBulkLoad(context: BenchContext, { box }: Site): Promise<vo
     const shown = await ended;
     if (!shown.replaceAll(',', '').includes(String(patients)))
       throw new Error(`the load ended with: ${shown}`);
+    // The benchmark measures the machine, so the approval takes no time.
+    const { id } = (await box.requestBusiness('a', 'loadedFiles', {})).files[0]!;
+    const { version } = await box.requestBusiness('a', 'filePreview', { id });
+    await box.requestBusiness('a', 'approveFile', { id, version, approverName: 'bench' });
+    while ((await box.requestBusiness('a', 'loadedFiles', { id })).files[0]?.state === 'storing') {
+      sampleMemory(context, box);
+      await clock.sleep(500, context.signal);
+    }
     context.add('bulkPatientsPerSecond', (patients * 1000) / (clock.monotonicMs() - startMs));
     context.log(`${String(patients)} patients loaded`);
   } finally {

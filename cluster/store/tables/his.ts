@@ -176,7 +176,54 @@ export const HIS_TABLES = defineTables({
     ...trackChanges('his_patients'),
     ...trackChanges('his_reviews'),
   ],
+  migrations: {
+    69: [
+      // Files for the patient index, from their upload until a week after their last change (docs/adr/0149).
+      `CREATE TABLE his_files (
+  id TEXT NOT NULL PRIMARY KEY,
+  state TEXT NOT NULL,
+  revision INTEGER NOT NULL,
+  expires_wall_ms INTEGER NOT NULL,
+  sealed TEXT NOT NULL)`,
+      // `lists` names the kinds of change and of problem that the part has.
+      `CREATE TABLE his_file_parts (
+  file_id TEXT NOT NULL,
+  position INTEGER NOT NULL,
+  bytes INTEGER NOT NULL,
+  lists TEXT NOT NULL,
+  sealed TEXT NOT NULL,
+  PRIMARY KEY (file_id, position))`,
+      ...trackChanges('his_files'),
+    ],
+  },
   tables: {
+    // A restore or a failback must not bring back a file that has been discarded, or store an approved one again.
+    his_files: {
+      content: { authority: 'encrypted' },
+      retention: {
+        expire: [{ where: 'expires_wall_ms <= ?1' }],
+        note: {
+          en: '7 days after the last change of a loaded file.',
+          zh: '导入的文件最后一次变动 7 天后删除。',
+        },
+      },
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: ['his_files.sealed'],
+    },
+    his_file_parts: {
+      content: { authority: 'encrypted' },
+      retention: {
+        expire: [{ where: "file_id NOT IN (SELECT id FROM his_files WHERE state <> 'discarded')" }],
+        note: {
+          en: 'Until the records are stored, or their file is discarded or expires. At most 256 MiB.',
+          zh: '保留至记录写入索引，或文件被丢弃、过期。最多 256 MiB。',
+        },
+      },
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: ['his_file_parts.sealed'],
+    },
     his_patients: {
       content: { authority: 'encrypted' },
       retention: {

@@ -14,8 +14,8 @@ import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const LANGUAGES = [
-  ['en', 'Paused before', 'Finished. Records stored: 40. Problems: 2.'],
-  ['zh', '已暂停', '导入完成：已保存 40 条，问题 2 条。'],
+  ['en', 'Paused before', 'Uploaded. Records that wait for a second person: 41. Unreadable: 1.'],
+  ['zh', '已暂停', '上传完成：41 条等待他人审批，无法读取 1 条。'],
 ] as const;
 
 spec('the bulk load page', { deadlineMs: 90_000 }, (it) => {
@@ -26,6 +26,8 @@ spec('the bulk load page', { deadlineMs: 90_000 }, (it) => {
     const { page, panel } = pages;
     for (const method of ['interfaces', 'reviews', 'inputCounts'] as const)
       panel.answers.set(method, () => a.panel(method));
+    for (const method of ['loadedFiles', 'fileProblems'])
+      panel.answers.set(method, a.business.panelMethods[method]);
     panel.answers.set('loadSlice', async (request: ParamsOf<HisBulkContract['loadSlice']>) => {
       assert.is(request.exportedWallMs, EXPORTED_WALL_MS);
       const result = await a.panel('loadSlice', request);
@@ -52,11 +54,17 @@ spec('the bulk load page', { deadlineMs: 90_000 }, (it) => {
       await page.getByRole('tab').last().click();
       await page.click('#bulk button[type=submit]');
       await page.getByText(finished).waitFor();
-      assert.match(await page.locator('.bulk-progress tbody').innerText(), /3\s.*PID: .*207\s.*PID-5/s);
+      await page
+        .locator('.loaded-files')
+        .getByRole('button', { name: /[(（]1[)）]/ })
+        .first()
+        .click();
+      await page.getByText('PID: the segment is missing').waitFor();
+      await page.locator('.ant-modal-close').click();
       await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/bulk-load-${language}.png` });
     }
     assert.equal(await findViolations(page), []);
     const audited = panel.store.entries.filter(({ action }) => action === 'hisFileLoaded');
-    assert.is(audited.map(({ outcome }) => outcome).join(), 'done,failed,done,done,failed,done');
+    assert.is(audited.map(({ outcome }) => outcome).join(), 'done,done,done,done');
   });
 });

@@ -6,6 +6,7 @@ import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { Hl7Site } from '#test/support/his/hl7-site.js';
 import { pid } from '#test/support/his/hl7-text.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
+import { untilStored, uploadFile } from '#test/support/his/load-file.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -20,7 +21,11 @@ const METHODS = [
   'reviewContent',
   'resolveReview',
   'discardReview',
+  'loadedFiles',
+  'filePreview',
   'fileChanges',
+  'approveFile',
+  'discardFile',
 ];
 
 async function open(t: TestContext, ...roles: string[]) {
@@ -113,7 +118,6 @@ spec('hospital inputs in the panel', { deadlineMs: 120_000 }, (it, before) => {
       .set('reviews', () => ({
         entries: [],
         count: 0,
-        fileChangeCount: 0,
         heldChanges: [first, second].slice(decisions.length),
       }))
       .set('decideHeldChanges', (params: unknown) => ({ done: decisions.push(params) > 0 }));
@@ -134,7 +138,7 @@ spec('hospital inputs in the panel', { deadlineMs: 120_000 }, (it, before) => {
     assert.ok(panel.store.entries.some(({ action }) => action === 'hisMassChangeAccepted'));
   });
 
-  it("lets a duty manager approve one change of a colleague's file, and discard another", async (t) => {
+  it("lets a duty manager see and approve a colleague's file, and discard another", async (t) => {
     const { pages, page, shoot } = await open(t, 'dutyManager');
     for (const method of METHODS) pages.panel.answers.set(method, site.a.business.panelMethods[method]);
     await site.store('ADT^A04', pid('F1^^^DEMO', '周^静'), pid('F2^^^DEMO', '赵^敏'));
@@ -142,27 +146,34 @@ spec('hospital inputs in the panel', { deadlineMs: 120_000 }, (it, before) => {
       site.next('ADT^A08', pid('F1^^^DEMO', '周^静', { 13: '13600000001' })),
       site.next('ADT^A47', pid('F3^^^DEMO', '赵^敏'), 'MRG|F2^^^DEMO'),
     ];
-    await site.a.panel('loadSlice', {
-      interfaceId: 'his',
-      base64: Buffer.from(file.join('\r')).toString('base64'),
-      position: { offset: 0, line: 1 },
-      isLast: true,
-      exportedWallMs: Math.floor(site.a.clock.wallMs()),
-      by: 'colleague',
-    });
-    await pages.goTo('interfaces/changes');
-    for (const language of ['zh', 'en'] as const) {
+    const upload = { nodes: [site.a], exportedWallMs: Math.floor(site.a.clock.wallMs()) };
+    await uploadFile(file[1]!, upload);
+    const id = await uploadFile(
+      [file[0], site.next('ADT^A04', pid('F4^^^DEMO', '孙^丽'))].join('\r'),
+      upload,
+    );
+    await pages.goTo('interfaces/bulk');
+    for (const [language, review] of [
+      ['zh', /审\s?批/],
+      ['en', /Review/],
+    ] as const) {
       await pages.setLanguage(language);
-      await page.getByRole('checkbox', { name: 'F1' }).check();
-      await shoot(`file-changes-${language}`);
+      await page.locator('.loaded-files').getByRole('button', { name: review }).first().click();
+      await page.getByText('13600000001').waitFor();
+      await shoot(`file-approval-${language}`);
       assert.equal(await findViolations(page), []);
+      if (language === 'zh') await page.locator('.ant-modal-close').click();
     }
-    await page.getByRole('button', { name: 'Approve selected (1)' }).click();
-    await page.getByText('13600000001').waitFor({ state: 'detached' });
-    await page.getByRole('checkbox', { name: 'F2' }).check();
-    await page.getByRole('button', { name: 'Discard selected' }).click();
+    await page.getByRole('button', { name: 'Approve the whole file' }).click();
+    await page.getByText('and being stored').waitFor();
+    await untilStored(site.a, id);
+    await page
+      .locator('.loaded-files tr', { hasText: 'Waits for' })
+      .getByRole('button', { name: 'Discard' })
+      .click();
     await page.getByRole('button', { name: 'OK' }).click();
-    await page.getByText('There is nothing that you can approve').waitFor();
+    await page.getByText('Discarded. Records stored: 0').waitFor();
+    await page.getByText('Finished. Records stored: 2').waitFor();
     assert.equal(
       [await site.idsOf({ number: '13600000001' }), (await site.card('F2')).patient.id],
       [['F1'], 'F2'],

@@ -1,51 +1,36 @@
 /** Loads files into a test store through two business processes, which take turns. */
 import { gzipSync } from 'node:zlib';
-import { SLICE_BYTES, type LoadedSlice } from '#cluster/contracts/his-bulk.js';
+import { SLICE_BYTES } from '#cluster/contracts/his-bulk.js';
 import { encodeText } from '#appliance/business/base/hl7/charset.js';
+import { FileStore } from '#appliance/business/patients/patient-index/bulk/file-store.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { HisScene } from '#test/support/business/his-scene.js';
 import { fhirConfig } from '#test/support/business/web-adapters.js';
 import { adtMessage, adtMessages, batchOf, EXPORTED_WALL_MS } from '#test/support/his/batch-file.js';
+import { approveFile, runFileJob, untilStored, uploadFile } from '#test/support/his/load-file.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 
-const START = { offset: 0, line: 1 };
 const ONE = demoPatient(1);
 const LIVE = { id: ONE.id, authority: 'DEMO', name: '李弢', phones: ['13700000001'] };
 
+function upload({ a, b }: HisScene, content: string | Buffer, interfaceId = 'his'): Promise<string> {
+  return uploadFile(content, { nodes: [a, b], exportedWallMs: EXPORTED_WALL_MS, interfaceId });
+}
+
+/** Uploads and approves a file. */
 async function load(
   scene: HisScene,
   content: string | Buffer,
   interfaceId = 'his',
 ): Promise<{ stored: number; problems: string[] }> {
-  const file = Buffer.from(content);
-  const slices: LoadedSlice[] = [];
-  for (let position = START; position.offset < file.length; position = slices.at(-1)!.next) {
-    const end = position.offset + SLICE_BYTES;
-    const slice = {
-      position,
-      base64: file.toString('base64', position.offset, end),
-      isLast: end >= file.length,
-    };
-    const node = slices.length % 2 === 0 ? scene.a : scene.b;
-    slices.push(await node.panel('loadSlice', { ...slice, interfaceId, exportedWallMs: EXPORTED_WALL_MS }));
-  }
+  const { id, stored } = await approveFile(scene.b, await upload(scene, content, interfaceId));
+  const { entries } = await scene.a.panel('fileProblems', { id, withDoubts: true, from: 0 });
   return {
-    stored: slices.reduce((sum, { stored }) => sum + stored, 0),
-    problems: slices
-      .flatMap(({ problems }) => problems)
-      .map(
-        ({ line, isHeld, problem }) =>
-          `${String(line)} ${isHeld ? 'held ' : ''}${problem.replace(/[:;].*/, '')}`,
-      ),
+    stored,
+    problems: entries.map(({ line, problem }) => `${String(line)} ${problem.replace(/[:;].*/, '')}`),
   };
-}
-
-/** The file fills in a date of birth, which needs a second person. */
-async function approveAll({ b }: HisScene): Promise<void> {
-  for (const { id, version } of (await b.panel('fileChanges', {})).records)
-    await b.panel('resolveReview', { id, version, action: 'approve' });
 }
 
 async function namesAt(scene: HisScene, number: string): Promise<string> {
@@ -100,20 +85,16 @@ spec('bulk load', { deadlineMs: 30_000 }, (it, before) => {
       adtMessage(ONE, time, 'A08'),
     );
     await load(scene, batchOf(messages));
-    await approveAll(scene);
     assert.equal(await load(scene, batchOf(messages)), { stored: 4, problems: [] });
     assert.is(await namesAt(scene, '13900000001'), '');
     assert.is((await scene.cards('13700000001'))[0]?.patient.regionCode, ONE.regionCode);
   });
 
-  it('holds a record of another person for review, where it keeps the age of the file', async (t) => {
+  it('leaves out a record of another person', async (t) => {
     const scene = await HisScene.open(t, store, true);
     await scene.feed(EXPORTED_WALL_MS + 1, { kind: 'patient', patient: LIVE });
     const file = batchOf([adtMessage({ ...demoPatient(2), id: ONE.id }, ''), ...adtMessages(3, 1)]);
-    assert.equal(await load(scene, file), { stored: 1, problems: ['3 held PID-5'] });
-    const { entries } = await scene.b.panel('reviews');
-    await scene.b.panel('resolveReview', { id: entries[0]!.id, action: 'confirm' });
-    await approveAll(scene);
+    assert.equal(await load(scene, file), { stored: 1, problems: ['3 PID-5'] });
     assert.is((await scene.b.panel('reviews')).count, 0);
     assert.is(await namesAt(scene, '13700000001'), '李弢');
   });
@@ -146,7 +127,7 @@ spec('bulk load', { deadlineMs: 30_000 }, (it, before) => {
     assert.equal(await load(scene, lines.join('\r\n'), 'fhir'), {
       stored: 2,
       problems: [
-        '2 held the name is not that of the patient who has this ID',
+        '2 the name is not that of the patient who has this ID',
         '3 the line is not JSON',
         '5 the line is Practitioner, but Patient was expected',
         '6 Patient.birthDate in the line is missing or invalid',
@@ -154,6 +135,32 @@ spec('bulk load', { deadlineMs: 30_000 }, (it, before) => {
       ],
     });
     assert.is(await namesAt(scene, '13600000000'), '周静');
+  });
+
+  it('is stored to the end by the other node if the first is lost on the way', async (t) => {
+    const scene = await HisScene.open(t, store);
+    const { a, b } = scene;
+    const id = await upload(scene, batchOf(adtMessages(0, 200)));
+    await a.panel('approveFile', {
+      id,
+      version: (await a.panel('filePreview', { id })).version,
+      approverName: 'li',
+    });
+    let writes = 0;
+    a.beforeWrite = async () => {
+      if ((writes += 1) === 2) a.storeState = 'lost';
+    };
+    await assertRejects(runFileJob(a), /./);
+    // Both test nodes have the same ID.
+    const table = new FileStore(b.admin as never);
+    const [{ stored }, statement] = table.planPut({ ...(await table.get(id, 'storing')), nodeId: 'lost' });
+    await store.execute([statement], 5000);
+    assert.ok(stored > 0 && stored < 200);
+    await runFileJob(b);
+    assert.is((await table.get(id)).stored, stored);
+    b.clock.skipMs(15_000);
+    assert.is((await untilStored(b, id)).stored, 200);
+    assert.equal(await store.query(['SELECT file_id FROM his_file_parts'], 'weak', 5000), []);
   });
 
   it('fails as a whole for a wrong file, without the store and on standby', async (t) => {

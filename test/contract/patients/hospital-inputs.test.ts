@@ -12,6 +12,7 @@ import { Hl7Site } from '#test/support/his/hl7-site.js';
 import { line, obr, obx, pid } from '#test/support/his/hl7-text.js';
 import { reorderWithRepeats } from '#test/support/his/reorder.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { approveFile, uploadFile } from '#test/support/his/load-file.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { waitFor } from '#test/support/wait.js';
@@ -38,15 +39,8 @@ async function openFhirFile(t: TestContext, site: Hl7Site) {
   });
   return async (fields: object) => {
     const text = JSON.stringify({ resourceType: 'Patient', id: '11', ...fields });
-    await site.a.panel('loadSlice', {
-      interfaceId: 'emr',
-      base64: Buffer.from(text).toString('base64'),
-      position: { offset: 0, line: 1 },
-      isLast: true,
-      exportedWallMs: Math.floor(site.a.clock.wallMs()),
-    });
-    for (const { id, version } of (await site.b.panel('fileChanges', {})).records)
-      await site.b.panel('resolveReview', { id, version, action: 'approve' });
+    const upload = { nodes: [site.a], interfaceId: 'emr', exportedWallMs: Math.floor(site.a.clock.wallMs()) };
+    await approveFile(site.b, await uploadFile(text, upload));
     return (await site.card('11')).patient;
   };
 }

@@ -213,9 +213,9 @@ function listOperations(store: StorePort): readonly (readonly [string, Operation
     fileChange: {
       role: 'dutyManager',
       prepare: async ({ answers }, loadedBy) => {
-        answers.set('fileChanges', { records: [{ id: 'f', version: 'v', loadedBy, changes: [] }] });
-        answers.set('resolveReview', { patientRefs: ['p'] });
-        return ['his/file-changes/f/approve', { version: 'v' }];
+        answers.set('loadedFiles', { files: [{ id: 'f', state: 'waiting', loadedBy }] });
+        answers.set('approveFile', { done: true });
+        return ['his/files/f/approve', { version: 'v' }];
       },
     },
     confirmation: {

@@ -93,6 +93,8 @@ export async function resetStore(store: StorePort): Promise<void> {
     'his_removals',
     'his_reviews',
     'his_review_parts',
+    'his_files',
+    'his_file_parts',
     'his_input_counts',
     'his_messages',
     'his_identity_checks',

@@ -18,6 +18,7 @@ const SHOWN_DETAILS = [
   'sharedWith',
   'monitorMode',
   'changedDetail',
+  'fileApprover',
   'accessProof',
   'appointmentChange',
   'patientRequest',

@@ -4,7 +4,7 @@
  */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import type { FileChange, Identity, InputCount, ReviewReason } from '#cluster/contracts/his-review.js';
+import type { Identity, InputCount, ReviewReason } from '#cluster/contracts/his-review.js';
 import type {
   Appointment,
   CallNote,
@@ -70,21 +70,6 @@ export class IdentityError extends HisError {
 
   get patients(): { readonly stated: Identity; readonly stored: Identity } | undefined {
     return this.#patients;
-  }
-}
-
-/** A record of a file makes changes that no second person has approved. */
-export class FileChangeError extends IdentityError {
-  /** Private, so that a logged error has no patient data. */
-  readonly #changes: readonly FileChange[];
-
-  constructor(changes: readonly FileChange[]) {
-    super('fileChange', "a second person must approve this change of a patient's identity or number");
-    this.#changes = changes;
-  }
-
-  get changes(): readonly FileChange[] {
-    return this.#changes;
   }
 }
 
@@ -345,9 +330,6 @@ export interface RefusedMessage extends Pick<InboundMessage, 'type' | 'text'> {
     readonly patients?: IdentityError['patients'];
     /** The HL7 message as it arrived, or a pushed message in UTF-8, if it is complete. */
     readonly bytes?: Buffer | undefined;
-    /** For a message from a file, which a replay must not date later. */
-    readonly exportedWallMs?: number;
-    readonly loadedBy?: string;
   };
 }
 

@@ -14,6 +14,7 @@ import { NumberPlanSource } from '../../base/number-plan-source.js';
 import type { PatientMessagesPort } from '../../base/sms-port.js';
 import { businessErrors } from '../../errors.js';
 import type { BulkParts } from '../patient-index/bulk/bulk-load.js';
+import { LoadedFiles } from '../patient-index/bulk/loaded-files.js';
 import { AppointmentDesk } from '../appointments/appointment-desk.js';
 import { SlotSearch, type CancelledClinics } from '../appointments/slot-search.js';
 import { decideAlarms, describeInterface } from './his-status.js';
@@ -119,7 +120,8 @@ export class HisFeature implements Feature {
     const messages = new MessageLog(context);
     const counts = new InputCounts(context);
     const ingest = new IndexIngest(context, { keys, writer, counts });
-    const reviews = new ReviewList(context, { keys, ingest, messages, configs: this.#configs });
+    const files = new LoadedFiles(context, keys, ingest);
+    const reviews = new ReviewList(context, { keys, ingest, files, messages, configs: this.#configs });
     const queue = new MessageQueue(
       context,
       { keys, ingest, messages, reviews: reviews.table },
@@ -150,7 +152,7 @@ export class HisFeature implements Feature {
     this.#ingest = ingest;
     this.#reviews = reviews;
     this.#counts = counts;
-    this.#bulk = { configs: this.#configs, keys, ingest, reviews, counts, directory };
+    this.#bulk = { configs: this.#configs, keys, files, counts, directory };
     this.#messages = messages;
     this.#links = links;
     this.#poller = new ChangePoller(context, { keys, links, reviews, directory });
@@ -198,6 +200,7 @@ export class HisFeature implements Feature {
         run: () => this.#findWork(),
       },
       this.parts.queue.job,
+      this.#bulk.files.job,
       this.#pollJob('his-changes', () => this.#poller.run()),
       this.#pollJob('his-lists', () => this.#lists.run()),
       this.#pollJob('his-slots', () => this.parts.slots.copy.refresh()),
@@ -258,6 +261,7 @@ export class HisFeature implements Feature {
     ];
     return {
       ...this.#reviews.handlers,
+      ...this.#bulk.files.handlers,
       resolveReview: async (decision) => {
         // The decision is checked against the card, which a waiting message may change.
         await this.parts.queue.catchUp();

@@ -124,7 +124,7 @@ export class IndexIngest {
     const batch: { readonly submission: Of; readonly refs: readonly string[] }[] = [];
     let count = 0;
     for (const submission of submissions) {
-      const refs = this.#parts.writer.refsOf(submission.events);
+      const refs = this.#parts.writer.refsOf(submission);
       batch.push({ submission, refs });
       count += refs.length;
       // A merge changes which rows the later messages must be compared with.

@@ -16,7 +16,7 @@ export interface IndexedPatient {
   readonly ref: string;
   readonly mergedRefs: readonly string[];
   readonly patient: Patient;
-  /** A number that finds this patient, and is not in `patient.phones`, may have come from a file (loaded-numbers.ts). */
+  /** A number that finds this patient, and is not in `patient.phones`, may have come from a file (patient-numbers.ts). */
   readonly hasLoadedNumbers: boolean;
   /** For display only, because it includes the numbers that are not confirmed. */
   readonly allPhones: readonly string[];

@@ -4,16 +4,16 @@
  * fails if the row has changed since.
  */
 import { randomInt, randomUUID } from 'node:crypto';
-import { isDeepStrictEqual } from 'node:util';
 import { DAY_MS } from '#cluster/base/durations.js';
-import type { FileChange, Identity } from '#cluster/contracts/his-review.js';
+import type { Identity } from '#cluster/contracts/his-review.js';
 import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
 import { planClearCard } from '#cluster/store/patient-traits.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
-import { FileChangeError, IdentityError, UnmatchedError, type HisEvent } from '../connectors/his-adapter.js';
+import { IdentityError, UnmatchedError, type HisEvent } from '../connectors/his-adapter.js';
 import { present } from '../connectors/records.js';
+import type { Known, RecordCheck } from './bulk/record-check.js';
 import { checkIdentity, findContradiction, isAmong, type IdentityRules } from './decide-identity.js';
 import { isKey } from './decide-owner.js';
 import type { IndexKeys } from './index-keys.js';
@@ -26,24 +26,11 @@ import {
   readReportHistory,
   type ItemFields,
 } from './index-rows.js';
-import {
-  afterConfirmation,
-  afterFile,
-  afterLiveMessage,
-  distrust,
-  listChanges,
-  type KeyOf,
-} from './loaded-numbers.js';
-import { decideOnlyInFile, fullIdOf, isHeld, isInDoubt, isMove, type Booking } from './match-appointment.js';
+import { fullIdOf, isHeld, isInDoubt, isMove, type Booking } from './match-appointment.js';
+import { afterConfirmation, afterMessage, listChanges, type KeyOf } from './patient-numbers.js';
 import { historyOf, historyOfAnswer, joinHistories } from './report-history.js';
-import {
-  allPhonesOf,
-  continueRecord,
-  patientOf,
-  updatePatient,
-  type PatientRecord,
-} from './update-patient.js';
-import { anchorTime } from './stored-time.js';
+import { continueRecord, patientOf, updatePatient, type PatientRecord } from './update-patient.js';
+import { anchorTime, settleTime } from './stored-time.js';
 
 export type ItemKind = 'appointment' | 'report' | 'medication';
 
@@ -66,30 +53,23 @@ export interface IndexChange {
   readonly askedWallMs?: number;
   /** A reviewer's decision, which takes the place of the identity check. See `resolveReview`. */
   readonly verdict?: 'confirm' | 'replace' | undefined;
-  /** Present if the events come from a file. It is the ID of the account that has loaded it, or empty if that is unknown. */
-  readonly loadedBy?: string | undefined;
-  /** What a second person has allowed this record of a file to change. */
-  readonly approvedChanges?: readonly FileChange[] | undefined;
+  /** Present if the events come from a file. It is told of each row that they write. */
+  readonly file?: RecordCheck | undefined;
   /** An agent has confirmed this number of the patient. */
   readonly confirmedPhone?: string | undefined;
 }
 
 /** The state of planning one change. */
-interface Draft extends Pick<IndexChange, 'verdict' | 'loadedBy' | 'confirmedPhone'> {
+interface Draft extends Pick<IndexChange, 'verdict' | 'file' | 'confirmedPhone'> {
   readonly eventWallMs: number;
   readonly isCurrent: boolean;
   readonly askedWallMs: number | null;
   readonly nowWallMs: number;
   readonly findRow: (ref: string) => DraftRow | undefined;
   readonly listRows: () => readonly DraftRow[];
-  /** Whether the row did not exist before this change. */
-  readonly isNew: (ref: string) => boolean;
   /** Returns the row as it was before this change. */
   readonly findEarlierRow: (ref: string) => DraftRow | undefined;
   readonly written: Map<string, DraftRow>;
-  /** Receives the changes that need a second person. */
-  readonly fileChanges: FileChange[];
-  readonly hasSeveralMerges: boolean;
 }
 
 /**
@@ -149,6 +129,7 @@ const MERGE = `UPDATE his_patients SET merged_into = survivor.root, merged_wall_
 const MISSING = `FROM his_items WHERE kind = ? AND day >= ? AND changed_wall_ms < ?
   AND patient_ref IN (SELECT ref FROM his_patients WHERE ref = ? OR merged_into = ?)
   AND ref NOT IN (SELECT value FROM json_each(?))`;
+const REMOVE_FILE_TAGS = `UPDATE his_patients SET fields = json_remove(fields, '$.fileTag') WHERE ref IN (?, ?, ?)`;
 const NOTE_SYNCED = 'UPDATE his_patients SET synced = json_set(synced, ?, ?) WHERE ref = ?';
 
 type EventOf<Kind> = Extract<HisEvent, { kind: Kind }>;
@@ -208,17 +189,8 @@ function identityOf(record: PatientRecord): Identity {
   return { ...patientOf(record), ...present({ authority: record.authority, idType: record.idType }) };
 }
 
-/** Describes those of the changes that decide who passes as the patient. */
-function describeChanges(
-  stored: PatientRecord,
-  updated: PatientRecord,
-  changes: readonly (string | undefined)[],
-): readonly FileChange[] {
-  const { id: patientId, name = '' } = stored.values;
-  const values = { ...updated.values, replace: updated.values.name, phone: allPhonesOf(updated).join(', ') };
-  return (['replace', 'phone', 'birthDate', 'idNumber'] as const)
-    .filter((kind) => changes.includes(kind))
-    .map((kind) => ({ kind, patientId, name, value: values[kind] ?? '' }));
+function fileTagOf(row: DraftRow | undefined): number | undefined {
+  return (JSON.parse(row?.fields ?? '{}') as { readonly fileTag?: number }).fileTag;
 }
 
 export class IndexWriter {
@@ -238,12 +210,15 @@ export class IndexWriter {
     this.#listAuthorities = listAuthorities;
   }
 
-  /** Returns the refs to read with `READ_ROWS` before these events are planned. */
-  refsOf(events: readonly HisEvent[]): readonly string[] {
+  /** Returns the refs to read with `READ_ROWS` before this change is planned. */
+  refsOf({ events, file }: IndexChange): readonly string[] {
     return events.flatMap((event) => [
       this.#keys.patientRef(patientIdOf(event)),
       ...(event.kind === 'encounter' && event.source !== undefined ? [this.#encounterHolderRef(event)] : []),
-      ...(event.kind === 'report' ? [this.itemRef(event)] : []),
+      ...(event.kind === 'merge' && file ? [this.#keys.patientRef(event.mergedId)] : []),
+      ...(event.kind === 'report' || (file && event.kind !== 'patient' && event.kind !== 'merge')
+        ? [this.itemRef(event)]
+        : []),
       ...(event.kind === 'appointment' && event.notice !== undefined
         ? [this.#holderRef(event), `@${this.#keys.patientRef(event.patientId)}`]
         : []),
@@ -256,8 +231,8 @@ export class IndexWriter {
    */
   plan(change: IndexChange, rows: Map<string, DraftRow>): readonly Statement[] {
     const nowWallMs = Math.floor(this.#context.clock.wallMs());
-    const { events, isCurrent = false, eventWallMs = nowWallMs, verdict, loadedBy, confirmedPhone } = change;
-    const { askedWallMs = null, approvedChanges = [] } = change;
+    const { events, isCurrent = false, eventWallMs = nowWallMs, verdict, file, confirmedPhone } = change;
+    const { askedWallMs = null } = change;
     // A confirmation wins against a list that was asked for in the same millisecond.
     const currentWallMs = askedWallMs === null ? nowWallMs : askedWallMs - 1;
     const written = new Map<string, DraftRow>();
@@ -269,19 +244,14 @@ export class IndexWriter {
       askedWallMs,
       nowWallMs,
       verdict,
-      loadedBy,
+      file,
       confirmedPhone,
       written,
-      fileChanges: [],
-      hasSeveralMerges: events.filter(({ kind }) => kind === 'merge').length > 1,
       findRow: (ref) => written.get(ref) ?? rows.get(ref),
       listRows: () => [...new Map([...rows, ...written]).values()],
-      isNew: (ref) => !rows.has(ref),
       findEarlierRow: (ref) => rows.get(ref),
     };
     const statements = events.flatMap((event) => this.#plan(event, draft));
-    if (!draft.fileChanges.every((one) => approvedChanges.some((other) => isDeepStrictEqual(one, other))))
-      throw new FileChangeError(draft.fileChanges);
     for (const [ref, row] of written) rows.set(ref, row);
     return statements;
   }
@@ -332,11 +302,12 @@ export class IndexWriter {
     if (event.kind === 'report') return [...added, this.#planReport(event, ref, draft)];
     if (event.kind === 'merge') {
       const merged = this.#keys.patientRef(event.mergedId);
+      const untagging = this.#checkMerge(event, draft);
       return [
         ...added,
         ...this.#planMissing(event.mergedId, draft),
-        ...this.#planChangedId(ref, merged, draft),
-        ...this.#planLoadedMerge(event, draft),
+        ...this.#planChangedId(ref, merged, { ...draft, file: undefined }),
+        ...untagging,
         [UNDO_OPPOSITE_MERGE, nowWallMs, ref, merged, eventWallMs],
         [MERGE, eventWallMs, nowWallMs, merged, ref, merged, eventWallMs, merged],
       ];
@@ -379,6 +350,7 @@ export class IndexWriter {
             this.#putItem(
               { ...event, patientId: held.patientId, encounter: { id, status: 'cancelled' } },
               draft,
+              false,
             ),
           ];
     const fields = encryptFields(dataKey, 'his_items.fields', { id, patientId });
@@ -391,7 +363,8 @@ export class IndexWriter {
     ];
   }
 
-  #putItem(event: ItemEvent, draft: Draft): Statement {
+  /** @param isStated False for another patient's item that the message takes over. */
+  #putItem(event: ItemEvent, draft: Draft, isStated = true): Statement {
     const { eventWallMs, isCurrent, askedWallMs, nowWallMs } = draft;
     const { item, wallMs } = itemOf(event);
     const [ref, patientRef] = [this.itemRef(event), this.#keys.patientRef(event.patientId)];
@@ -399,8 +372,16 @@ export class IndexWriter {
     const values = isListedByHis ? { ...item, isOnlyInFile: false } : item;
     const fields = encryptFields(this.#context.dataKey, 'his_items.fields', values);
     const stated = Object.fromEntries(Object.keys(fields).map((name) => [name, [eventWallMs, nowWallMs]]));
+    const row = draft.findRow(ref);
+    const merged = predictMerge(row, fields, draft);
+    draft.file?.noteItem(
+      { kind: event.kind, ...this.#ownerOf(event, draft), itemId: item.id },
+      row && this.#readItem(event, row),
+      this.#readItem(event, merged),
+      isStated,
+    );
     draft.written.set(ref, {
-      ...predictMerge(draft.findRow(ref), fields, draft),
+      ...merged,
       merged_into: `${event.kind} ${this.#rootOf(event.patientId, draft)}`,
     });
     return [
@@ -436,7 +417,7 @@ export class IndexWriter {
     const own = stored.find(({ id }) => id === appointment.id);
     // Patients who each have an appointment under one ID change and cancel only their own.
     const hasOwn = own !== undefined && (isHeld(own) || !isHeld(stated));
-    const origin = present({ isOnlyInFile: decideOnlyInFile(stated, own, draft.loadedBy !== undefined) });
+    const origin = own?.isOnlyInFile === true && own.id === stated.id && { isOnlyInFile: false };
     return [
       this.#putItem({ ...event, appointment: { ...appointment, ...origin } }, draft),
       ...this.#planHolder(event, hasOwn || draft.verdict !== undefined, draft),
@@ -467,6 +448,7 @@ export class IndexWriter {
       this.#putItem(
         { kind: 'appointment', patientId: id, appointment: { id: held.id, status } },
         { ...draft, eventWallMs },
+        id === patientId,
       );
     return isLate
       ? [set(patientId, 'cancelled')]
@@ -483,7 +465,7 @@ export class IndexWriter {
       // While the merge was held, a booking or a report may have used the new ID. That is no registration.
       const isRegistered = (readPatientRecord(dataKey, earlier).statedWallMs.id ?? 0) > 0;
       const isMerged = typeof (earlier.merged_into ?? former.merged_into) === 'string';
-      if (isRegistered || isMerged || draft.loadedBy !== undefined) return [];
+      if (isRegistered || isMerged) return [];
     }
     const record = continueRecord(readPatientRecord(dataKey, former), readPatientRecord(dataKey, row));
     return [this.#putPatient(ref, record, draft)];
@@ -532,16 +514,12 @@ export class IndexWriter {
     if (row === undefined) return [this.#putPatient(ref, updatePatient(undefined, patient, source), draft)];
     const stored = readPatientRecord(this.#context.dataKey, row);
     const planUpdate = (updated: PatientRecord): readonly Statement[] => {
-      const { loadedBy, confirmedPhone } = draft;
-      const record =
-        loadedBy === undefined
-          ? afterLiveMessage(updated, patient, this.#keyOf)
-          : afterFile(updated, this.#keyOf);
+      const { confirmedPhone } = draft;
+      const record = afterMessage(updated, patient, this.#keyOf);
       const confirmed =
         confirmedPhone === undefined ? record : afterConfirmation(record, confirmedPhone, this.#keyOf);
-      const changes = listChanges(stored, record, loadedBy !== undefined, this.#keyOf);
-      if (loadedBy !== undefined && !draft.isNew(ref))
-        draft.fileChanges.push(...describeChanges(stored, record, [...changes, verdict]));
+      // A file's changes get their entries when it is stored (bulk/loaded-files.ts).
+      const changes = draft.file ? [] : listChanges(stored, record, this.#keyOf);
       return [this.#putPatient(ref, confirmed, draft), ...this.#planReportEntry(ref, changes, draft)];
     };
     if (verdict === 'replace')
@@ -557,48 +535,50 @@ export class IndexWriter {
     });
   }
 
-  /** After a merge, the numbers of either record lead to the data of both, so a file's merge confirms only those that they share. */
-  #planLoadedMerge({ patientId, mergedId }: EventOf<'merge'>, draft: Draft): readonly Statement[] {
-    const [rootRef, mergedRef] = [this.#rootOf(patientId, draft), this.#keys.patientRef(mergedId)];
+  #checkMerge({ patientId, mergedId }: EventOf<'merge'>, draft: Draft): readonly Statement[] {
+    const { file, findRow } = draft;
+    const [ownRef, mergedRef] = [this.#keys.patientRef(patientId), this.#keys.patientRef(mergedId)];
+    const rootRef = this.#rootOf(patientId, draft);
     // A merge that reverses an earlier one makes the former duplicate the survivor.
-    const ref = rootRef === mergedRef ? this.#keys.patientRef(patientId) : rootRef;
-    const [row, mergedRow] = [draft.findRow(ref), draft.findRow(mergedRef)];
-    // Loading a file again must not take back what has been confirmed since. But one merge of a message can undo another.
-    if (draft.loadedBy === undefined || (mergedRow?.merged_into === ref && draft.fileChanges.length === 0))
+    const ref = rootRef === mergedRef ? ownRef : rootRef;
+    // A merge that has been made is no change, unless an earlier merge of the same message has undone it.
+    if (
+      !file ||
+      (findRow(mergedRef)?.merged_into === ref && !file.changes.some(({ kind }) => kind === 'merge'))
+    )
       return [];
-    const blank = (id: string): PatientRecord => ({ values: { id }, statedWallMs: {} });
-    const survivor = row ? readPatientRecord(this.#context.dataKey, row) : blank(patientId);
-    const merged = mergedRow ? readPatientRecord(this.#context.dataKey, mergedRow) : blank(mergedId);
-    // Even an unknown ID needs approval, because the HIS may give it to a patient tomorrow.
-    draft.fileChanges.push({
-      kind: 'merge',
-      patientId: mergedId,
-      name: merged.values.name ?? '',
-      value: [survivor.values.id, survivor.values.name].join(' ').trim(),
-    });
-    const trusted = draft.isNew(mergedRef) ? survivor : merged;
-    // The merges of one message may form a chain, whose last survivor only the store works out.
-    const record = distrust(survivor, draft.hasSeveralMerges ? blank(mergedId) : trusted, this.#keyOf);
-    const losesNumber = patientOf(record).phones?.length !== patientOf(survivor).phones?.length;
-    return [
-      this.#putPatient(ref, record, draft),
-      ...this.#planReportEntry(ref, losesNumber ? ['merge', 'phone'] : ['merge'], draft),
-    ];
+    const read = (id: string, row: DraftRow | undefined): Known<PatientRecord> =>
+      this.#findKnownPatient(row) ?? { content: { values: { id }, statedWallMs: {} }, fileTag: undefined };
+    // Only a row that was read from the store has its `ref`.
+    const isNew = (findRow(mergedRef)?.ref ?? findRow(ref)?.ref) === undefined;
+    return file.noteMerge(read(mergedId, findRow(mergedRef)), read(patientId, findRow(ref)), isNew)
+      ? []
+      : [[REMOVE_FILE_TAGS, ownRef, mergedRef, ref]];
+  }
+
+  #findKnownPatient(row: DraftRow | undefined): Known<PatientRecord> | undefined {
+    return row && { content: readPatientRecord(this.#context.dataKey, row), fileTag: fileTagOf(row) };
+  }
+
+  #ownerOf({ patientId }: ItemEvent, draft: Draft): { readonly patientId: string; readonly name: string } {
+    const patient = this.#findKnownPatient(draft.findRow(this.#rootOf(patientId, draft)));
+    return { patientId, name: patient?.content.values.name ?? '' };
+  }
+
+  #readItem({ kind }: ItemEvent, row: DraftRow): object {
+    const fields = decryptFields(this.#context.dataKey, 'his_items.fields', row);
+    return kind === 'appointment' ? settleTime(fields) : fields;
   }
 
   /** Enters a change of the details by which a patient is identified in that patient's access report. */
-  #planReportEntry(
-    ref: string,
-    changes: readonly string[],
-    { loadedBy, nowWallMs }: Draft,
-  ): readonly Statement[] {
+  #planReportEntry(ref: string, changes: readonly string[], { nowWallMs }: Draft): readonly Statement[] {
     return changes.map((changedDetail) =>
       auditStatement({
         entryId: randomUUID(),
         node: this.#context.nodeId,
         wallMs: nowWallMs,
-        actor: loadedBy ?? '',
-        action: loadedBy === undefined ? 'patientDetailsChanged' : 'patientDetailsLoaded',
+        actor: '',
+        action: 'patientDetailsChanged',
         subject: '',
         outcome: 'done',
         detail: { patient: ref, changedDetail },
@@ -610,7 +590,8 @@ export class IndexWriter {
     const row = draft.findRow(ref);
     const earlierRows = row === undefined || draft.verdict === 'replace' ? [] : [row];
     const { fields, eventWallMs } = encodePatient(this.#context.dataKey, this.#keys, record, earlierRows);
-    return [PUT_PATIENT, ref, ...this.#revise(ref, fields, eventWallMs, draft)];
+    const fileTag = draft.file?.notePatient(this.#findKnownPatient(row), record, this.#keyOf);
+    return [PUT_PATIENT, ref, ...this.#revise(ref, { ...fields, fileTag }, eventWallMs, draft)];
   }
 
   #planReport(event: EventOf<'report'>, patientRef: string, draft: Draft): Statement {
@@ -625,7 +606,13 @@ export class IndexWriter {
     // A restore keeps the row with the later time, so a version that arrives late must advance it too.
     const eventWallMs = Math.max(draft.eventWallMs, (row?.event_wall_ms ?? 0) + 1);
     const { fields, wallMs } = encodeReport(dataKey, history, eventWallMs);
-    return [PUT_REPORT, ref, patientRef, dayOf(wallMs), ...this.#revise(ref, fields, eventWallMs, draft)];
+    const fileTag = draft.file?.noteReport(
+      this.#ownerOf(event, draft),
+      stored && { content: stored, fileTag: fileTagOf(row) },
+      history,
+    );
+    const values = this.#revise(ref, { ...fields, fileTag }, eventWallMs, draft);
+    return [PUT_REPORT, ref, patientRef, dayOf(wallMs), ...values];
   }
 
   /** Notes a row's new content in the draft, and returns the last four values of its statement. */

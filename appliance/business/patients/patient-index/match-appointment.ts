@@ -21,23 +21,6 @@ export function fullIdOf(own: Booking, all: readonly Booking[]): string {
   return findByPlacerId(own, all)[0] ?? own.id;
 }
 
-/**
- * A loaded file can give a patient the ID of another's appointment, also one that the index has never seen.
- * @param own What the patient has under the full ID.
- * @returns The new value of `isOnlyInFile`, or undefined to keep it.
- */
-export function decideOnlyInFile(
-  stated: Booking,
-  own: Booking | undefined,
-  isFromFile: boolean,
-): boolean | undefined {
-  if (!isFromFile) return own?.isOnlyInFile === true && own.id === stated.id ? false : undefined;
-  // The ID of a past or cancelled appointment may be another patient's by now.
-  const isRepeat =
-    own !== undefined && isHeld(own) && (stated.startWallMs ?? own.startWallMs) === own.startWallMs;
-  return isRepeat ? undefined : true;
-}
-
 /** Whether a change could hit the wrong appointment, or miss one whose IDs cannot be compared with its own. */
 export function isInDoubt(stated: Booking, stored: readonly Booking[], wallMs: number): boolean {
   const { length } = findByPlacerId(stated, stored);

@@ -17,7 +17,7 @@ export interface PatientRecord {
   readonly statedWallMs: Readonly<Partial<Record<keyof Values, number>>>;
   readonly authority?: string;
   readonly idType?: string;
-  /** See loaded-numbers.ts. Once a file has merged a record into this one, it stays defined. */
+  /** Only in records into which release 1.3.0 has merged another by a file (patient-numbers.ts). */
   readonly unconfirmedPhones?: readonly string[];
 }
 

@@ -4,22 +4,15 @@ import { frozen, strict, text } from '#appliance/business/base/schemas.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { admit } from '#appliance/business/patients/access/index.js';
 import { hisHints } from '#appliance/business/patients/his/model/hints.js';
-import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { plainText } from '#cluster/base/written-text.js';
-import { FILE_CHANGE_KINDS, type HeldFileRecord } from '#cluster/contracts/his-review.js';
 import { HOLD_KINDS, POLL_NAMES } from '#cluster/schema/his-catalogue.js';
-import { assertSecondPerson, findRefusal } from '#web-admin/auth/approvals.js';
 import { IdParams } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
-import {
-  FILE_CHANGE_APPROVERS,
-  FULL_MESSAGE_READERS,
-  INTERFACE_VIEWERS,
-  MASKED_MESSAGE_READERS,
-} from './model/roles.js';
+import { FULL_MESSAGE_READERS, INTERFACE_VIEWERS, MASKED_MESSAGE_READERS } from './model/roles.js';
 
 const Entry = Type.Object({
   id: Type.String(),
@@ -95,25 +88,6 @@ const reason = Type.String({
   description: hints.reasonWithoutPatient.en,
 });
 
-const FileRecord = Type.Object({
-  id: Type.String(),
-  version: Type.String(),
-  loadedByName: Type.String(),
-  changes: Type.Array(
-    Type.Object({
-      kind: Type.Enum([...FILE_CHANGE_KINDS]),
-      patientId: Type.String(),
-      name: Type.String(),
-      value: Type.String(),
-    }),
-  ),
-});
-
-/** If it is unknown who has loaded the file, it may have been the approver. */
-function peopleOf({ loadedBy }: HeldFileRecord, approverId: string) {
-  return { decision: 'fileChange', approverId, requesterIds: [loadedBy || approverId] } as const;
-}
-
 const route = routeWith<Parts>();
 
 export const reviewRoutes = {
@@ -131,7 +105,6 @@ export const reviewRoutes = {
       Type.Object({
         entries: Type.Array(Entry),
         count: Type.Integer(),
-        fileChangeCount: Type.Integer(),
         heldChanges: Type.Optional(Type.Array(Type.Object(heldChanges))),
       }),
     ),
@@ -149,38 +122,6 @@ export const reviewRoutes = {
         `${feed} ${kind} ${day}`,
         { heldRecords: String(count) },
       );
-    },
-  }),
-  'GET /api/his/file-changes': route({
-    summary: 'List the held changes from files that the user may approve, of the 100 oldest; audited',
-    access: FILE_CHANGE_APPROVERS,
-    response: frozen(Type.Array(FileRecord)),
-    async handle({ context, identity, account, audit }) {
-      const { records } = await admit(context, 'maintainIndex', { actor: account })('fileChanges', {});
-      // Otherwise loading a file would be a way to look patients up.
-      const shown = records.filter(
-        (one) => findRefusal(identity, peopleOf(one, account.accountId)) === undefined,
-      );
-      if (shown.length > 0) audit('hisFileChangesViewed', '');
-      return shown.map(({ loadedBy, ...one }) => ({
-        ...one,
-        loadedByName: identity.options.cache.nameOf(loadedBy),
-      }));
-    },
-  }),
-  'POST /api/his/file-changes/:id/approve': route({
-    summary: 'Approve and store a held record of a file that another person has loaded',
-    access: FILE_CHANGE_APPROVERS,
-    params: IdParams,
-    body: Type.Object({ version: text(64, requestHints.listedValue.en) }, strict),
-    async handle({ context, identity, account, params: { id }, body: { version }, audit }) {
-      const business = admit(context, 'maintainIndex', { actor: account });
-      const record = (await business('fileChanges', { id })).records.find((one) => one.version === version);
-      if (record === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'change', id });
-      assertSecondPerson(identity, { ...peopleOf(record, account.accountId), subject: id });
-      const { patientRefs } = await business('resolveReview', { id, action: 'approve', version });
-      const requestedBy = identity.options.cache.nameOf(record.loadedBy);
-      for (const patient of patientRefs) audit('hisFileChangeApproved', id, { patient, requestedBy });
     },
   }),
   'POST /api/his/reviews/:id/reveal': route({

@@ -4,7 +4,6 @@ import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { admit } from '#appliance/business/patients/access/index.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import { SLICE_BASE64_LENGTH } from '#cluster/contracts/his-bulk.js';
 import { SAMPLE_INPUT_LENGTH_MAX } from '#cluster/contracts/his-sample.js';
 import { HL7_PORTS } from '#cluster/schema/hl7-ports.js';
 import type { InterfaceConfig, InterfaceOfKind } from '#cluster/schema/interfaces.js';
@@ -15,6 +14,7 @@ import { routeWith } from '#web-admin/http/route.js';
 import { BusinessMonitor } from './business-monitor.js';
 import { askEveryNode } from './business-nodes.js';
 import type { Parts } from './feature.js';
+import { fileRoutes } from './file-routes.js';
 import { hints } from './messages.js';
 import { interfaceMetrics } from './metrics.js';
 import { destinationOf } from './model/destination.js';
@@ -62,16 +62,6 @@ const config = Type.Unsafe<object>({
 });
 const interfaceId = text(32, hints.interfaceId.en);
 const MessageParams = Type.Object({ id: Type.Integer({ minimum: 0 }) });
-
-const FilePosition = Type.Object(
-  {
-    offset: Type.Integer({ minimum: 0 }),
-    line: Type.Integer({ minimum: 1 }),
-    isSkipping: Type.Optional(Type.Boolean()),
-    batchMessages: Type.Optional(Type.Integer({ minimum: 0 })),
-  },
-  { ...strict, description: hints.fileOffset.en },
-);
 
 /** @param config Has not been validated yet. */
 function addressFieldsOf(config: object) {
@@ -146,49 +136,6 @@ export const routes = {
     async handle({ commands, account, params, audit }) {
       await commands.ask('business', 'removeInterface', { id: params.interfaceId, by: account.name });
       audit('interfaceDeleted', params.interfaceId);
-    },
-  }),
-  'POST /api/his/interfaces/:interfaceId/load': route({
-    summary: 'Load the next slice of an HL7 batch file or of FHIR NDJSON; safe to repeat, on any active node',
-    access: OPERATOR_ROLES,
-    params: Type.Object({ interfaceId }),
-    bodyBytesMax: SLICE_BASE64_LENGTH + 1000,
-    body: Type.Object(
-      {
-        exportedWallMs: Type.Integer({ minimum: 1, description: hints.exportTime.en }),
-        position: FilePosition,
-        base64: text(SLICE_BASE64_LENGTH, hints.fileSlice.en),
-        isLast: Type.Boolean({ description: hints.lastSlice.en }),
-      },
-      strict,
-    ),
-    response: frozen(
-      Type.Object({
-        next: FilePosition,
-        stored: Type.Integer(),
-        problems: Type.Array(
-          Type.Object({ line: Type.Integer(), isHeld: Type.Boolean(), problem: Type.String() }),
-        ),
-      }),
-    ),
-    async handle({ context, account, params, body, audit }) {
-      const fromLine = String(body.position.line);
-      const business = admit(context, 'maintainIndex', { actor: account });
-      const result = await business('loadSlice', {
-        ...body,
-        interfaceId: params.interfaceId,
-        by: account.accountId,
-      }).catch((error: unknown) => {
-        // A part of the slice may have been stored.
-        audit('hisFileLoaded', params.interfaceId, { fromLine }, 'failed');
-        throw error;
-      });
-      audit('hisFileLoaded', params.interfaceId, {
-        fromLine,
-        recordsStored: String(result.stored),
-        recordsRefused: String(result.problems.length),
-      });
-      return result;
     },
   }),
   // A firewall may let only some nodes through, and the DR site has its own route to the HIS.
@@ -319,6 +266,7 @@ export const routes = {
     },
   }),
   ...reviewRoutes,
+  ...fileRoutes,
 };
 
 declare module '#web-admin/http/contract.js' {

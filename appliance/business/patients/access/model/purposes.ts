@@ -127,7 +127,7 @@ export const PURPOSES = {
   addressConsent: { proof: 'record', methods: ['patientCards'] },
   /** The entry is that of the officer's task, such as `accessReportViewed`. */
   compliance: { proof: 'role', methods: ['patientCards', 'patientCard'] },
-  /** The index writes `patientDetailsLoaded` for each patient whose number or date of birth changes. */
+  /** The index writes `patientDetailsLoaded` for each patient whom an approved file changes. */
   maintainIndex: {
     proof: 'role',
     methods: [
@@ -135,10 +135,13 @@ export const PURPOSES = {
       'messageContent',
       'reviewContent',
       'resolveReview',
-      'fileChanges',
+      'filePreview',
+      'fileProblems',
+      'approveFile',
       'sampleInterface',
     ],
   },
+  reviewFile: { proof: 'role', methods: ['fileChanges'], action: 'hisFileChangesViewed' },
   /** The entry is `sharingAllowed`, whose place in the log is the partner's receipt. */
   share: { proof: 'agreement', methods: ['patientCards', 'patientCard', 'readReport'] },
 } as const satisfies Record<string, Rule>;

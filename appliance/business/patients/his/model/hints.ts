@@ -22,8 +22,8 @@ export const hisHints = defineHints('his', {
     zh: '请排除列表中显示的原因，或重新打开消息进行核对。',
   },
   secondPerson: {
-    en: 'A duty manager or compliance officer who has not loaded the file must check it under “Changes from files”.',
-    zh: '须由导入人以外的值班主任或合规专员在“文件变更审批”中核对。',
+    en: 'After a replay, a duty manager or compliance officer who has not loaded the file approves it under “Bulk load”.',
+    zh: '重新处理后，须由导入人以外的值班主任或合规专员在“批量导入”中审批。',
   },
   severalPatients: {
     en: 'A message with several patients can only be replayed.',

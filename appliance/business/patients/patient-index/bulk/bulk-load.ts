@@ -1,7 +1,4 @@
-/**
- * Stores the records of a file by the rules of live messages (cluster/contracts/his-bulk.ts). They stay out of the message
- * log, from which one file would push every live message.
- */
+/** Reads the slices of an upload into a waiting file (cluster/contracts/his-bulk.ts). It writes nothing to the index. */
 import { isUtf8 } from 'node:buffer';
 import type { ParamsOf } from '#cluster/base/contract.js';
 import {
@@ -19,49 +16,47 @@ import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
 import { parseTime, readPatient } from '../../connectors/fhir/read-resources.js';
 import { parseResource } from '../../connectors/fhir/resources.js';
-import { FileChangeError, HisError, IdentityError } from '../../connectors/his-adapter.js';
-import { describeType, readEvents } from '../../connectors/hl7/read-events.js';
+import { HisError, IdentityError } from '../../connectors/his-adapter.js';
+import { readEvents } from '../../connectors/hl7/read-events.js';
 import { messageIdOf } from '../../connectors/hl7/receiver.js';
 import { describeRefusal } from '../../connectors/hl7/refusals.js';
 import type { CopyOf } from '../../../base/settings.js';
 import type { storedInterfaces } from '../../connectors/interfaces/stored-interfaces.js';
-import type { IndexIngest } from '../index-ingest.js';
 import type { IndexKeys } from '../index-keys.js';
 import type { PatientDirectory } from '../patient-directory.js';
 import type { InputCounts } from '../review/input-counts.js';
-import type { ReviewList } from '../review/review-list.js';
+import type { LoadedFile, ReadRecord } from './file-store.js';
+import { WORK_MS, type LoadedFiles } from './loaded-files.js';
 import { splitRecords, startsAs, type FileRecord } from './split-records.js';
 
 export interface BulkParts {
   readonly configs: CopyOf<typeof storedInterfaces>;
   readonly keys: IndexKeys;
-  readonly ingest: IndexIngest;
-  readonly reviews: ReviewList;
+  readonly files: LoadedFiles;
   readonly counts: InputCounts;
   readonly directory: PatientDirectory;
 }
 
 type SliceRequest = ParamsOf<HisBulkContract['loadSlice']>;
-/** Resolves to undefined once the record is stored. It must submit before its first `await`, to keep the file's order. */
-type StoreRecord = (bytes: Buffer) => Promise<Omit<LoadProblem, 'line'> | undefined>;
+/** Returns the problem if the record cannot be read. */
+type Reader = (bytes: Buffer) => Omit<ReadRecord, 'line'> | string;
 
-/** About one transaction. A live message waits for at most two groups. */
+/** One part of the file, and about one transaction of the index. */
 const GROUP_RECORDS = 150;
-/** The panel waits 10 s for the result. */
-const WORK_MS = 3000;
-/** Lets the client stop before a wrong setting has put a whole file into the review list. */
+const GROUP_BYTES = 256 * 1024;
+/** Lets the client stop early if a setting is wrong. */
 const ENOUGH_PROBLEMS = 100;
 const CLOCK_MARGIN_MS = 60_000;
 const FORMAT_NAMES = { hl7: 'HL7 v2 messages', fhir: 'FHIR NDJSON, with one resource on each line' };
 
 const badFile = (problem: string): Error => businessErrors.HIS_BAD_FILE({ problem });
 
-function hl7Loader(
-  { keys, ingest, reviews, counts }: BulkParts,
+function hl7Reader(
+  { keys, counts }: BulkParts,
   config: InterfaceOfKind<'hl7'>,
-  { exportedWallMs, by: loadedBy = '' }: SliceRequest,
+  exportedWallMs: number,
   timeZone: string,
-): StoreRecord {
+): Reader {
   const { id: interfaceId, charset, assigningAuthority, patientIdType } = config;
   const dialect = {
     timestamps: new Timestamps(timeZone),
@@ -70,41 +65,17 @@ function hl7Loader(
     isHistory: true,
     tally: counts.tallyOf(interfaceId),
   };
-  return async (record) => {
+  return (record) => {
     const bytes = withoutAttachments(record);
     const envelope = readEnvelope(bytes, charset);
-    const [text, messageId] = [decodeText(bytes, envelope.charset), messageIdOf(envelope)];
     try {
-      const change = {
+      return {
         ...readEvents(decodeMessage(bytes, charset, envelope), dialect, exportedWallMs),
-        loadedBy,
+        digest: keys.hash('message', interfaceId, messageIdOf(envelope), decodeText(bytes, envelope.charset)),
       };
-      const id = keys.hash('message', interfaceId, messageId, text);
-      return await ingest.submit({ ...change, interfaceId, digest: id }).then(
-        () => undefined,
-        async (error: unknown) => {
-          if (!(error instanceof FileChangeError)) throw error;
-          await reviews.holdForApproval(
-            { id, interfaceId, type: describeType(envelope.head), content: { text } },
-            change,
-            error,
-          );
-          return { isHeld: true, problem: error.message };
-        },
-      );
-    } catch (cause) {
-      if (!(cause instanceof Hl7Error || cause instanceof IdentityError)) throw cause;
-      const { error, ...doubt } = describeRefusal(cause);
-      const isHeld = doubt.reason !== 'invalid' && doubt.reason !== 'unsupported';
-      const review = { ...doubt, messageId, bytes, exportedWallMs, loadedBy };
-      if (isHeld)
-        await reviews.hold(interfaceId, {
-          type: describeType(envelope.head),
-          text,
-          problem: error.message,
-          review,
-        });
-      return { isHeld, problem: error.message };
+    } catch (error) {
+      if (!(error instanceof Hl7Error || error instanceof IdentityError)) throw error;
+      return describeRefusal(error).error.message;
     }
   };
 }
@@ -119,13 +90,13 @@ function parseLine(bytes: Buffer): unknown {
   }
 }
 
-function fhirLoader(
-  { reviews, counts, directory }: BulkParts,
+function fhirReader(
+  { keys, counts, directory }: BulkParts,
   config: InterfaceOfKind<'fhir'>,
-  { exportedWallMs, by: loadedBy = '' }: SliceRequest,
-): StoreRecord {
+  exportedWallMs: number,
+): Reader {
   const interfaceId = config.id;
-  return async (bytes) => {
+  return (bytes) => {
     try {
       const resource = parseResource('Patient', parseLine(bytes));
       const patient = readPatient(
@@ -133,41 +104,30 @@ function fhirLoader(
         { ...config, nowWallMs: exportedWallMs },
         counts.tallyOf(interfaceId),
       );
-      if (patient === undefined)
-        return {
-          isHeld: false,
-          problem: 'Patient.active or Patient.link: the record is inactive or replaced',
-        };
+      if (patient === undefined) return 'Patient.active or Patient.link: the record is inactive or replaced';
       const updated = resource.meta?.lastUpdated;
       const eventWallMs = Math.min(
         exportedWallMs,
         updated === undefined ? Infinity : parseTime('Patient.meta.lastUpdated', updated),
       );
-      const doubt = await reviews.submitOrHold('Patient', {
-        interfaceId,
-        events: [directory.eventOf(patient)],
-        eventWallMs,
-        loadedBy,
-      });
-      return doubt && { isHeld: true, problem: doubt.message };
+      const events = [directory.eventOf(patient)];
+      return { events, eventWallMs, digest: keys.hash('events', interfaceId, JSON.stringify(events)) };
     } catch (error) {
       if (!(error instanceof HisError)) throw error;
-      const problem = error.message.replace('the response', 'the line');
-      if (!(error instanceof IdentityError)) return { isHeld: false, problem };
-      await reviews.hold(interfaceId, {
-        type: 'Patient',
-        text: bytes.toString(),
-        problem,
-        review: { messageId: '', reason: error.reason },
-      });
-      return { isHeld: true, problem };
+      return error.message.replace('the response', 'the line');
     }
   };
 }
 
 function* inGroups(records: Iterable<FileRecord>): Generator<readonly FileRecord[]> {
   const group: FileRecord[] = [];
-  for (const record of records) if (group.push(record) === GROUP_RECORDS) yield group.splice(0);
+  let bytes = 0;
+  for (const record of records) {
+    bytes += record.bytes?.length ?? 0;
+    if (group.push(record) < GROUP_RECORDS && bytes < GROUP_BYTES) continue;
+    yield group.splice(0);
+    bytes = 0;
+  }
   yield group;
 }
 
@@ -192,7 +152,31 @@ async function getConfig(
   return config;
 }
 
-/** @throws HIS_NO_SUCH_INTERFACE, HIS_BAD_FILE, or the errors of the store and the data key. */
+/** Only the account that has started a file can add to it, so that every other account is a second person. */
+async function openFile(
+  { store }: FeatureContext,
+  { files }: BulkParts,
+  { interfaceId, exportedWallMs, position, by: loadedBy }: SliceRequest,
+  format: LoadedFile['format'],
+): Promise<LoadedFile> {
+  if (position.fileId !== undefined) {
+    const file = await files.table.get(position.fileId);
+    const isOwn = file.loadedBy === loadedBy && file.interfaceId === interfaceId && file.format === format;
+    if (!isOwn || file.state === 'discarded') throw businessErrors.HIS_NOT_FOUND({ what: 'file' });
+    return file;
+  }
+  if (position.offset !== 0) throw badFile('position: give "next" of the previous response');
+  for (const one of await files.table.list())
+    if (one.state === 'uploading' && one.loadedBy === loadedBy)
+      await store.write(files.table.planDiscard(one));
+  return files.create({ interfaceId, format, loadedBy, exportedWallMs });
+}
+
+function progressOf({ id: fileId, position: { offset }, records, unreadable }: LoadedFile): LoadedSlice {
+  return { next: { offset, fileId }, records, unreadable };
+}
+
+/** @throws HIS_NO_SUCH_INTERFACE, HIS_BAD_FILE, HIS_FILES_FULL, HIS_NOT_FOUND, or the errors of the store and the data key. */
 export async function loadSlice(
   context: FeatureContext,
   parts: BulkParts,
@@ -203,28 +187,32 @@ export async function loadSlice(
   const endMs = clock.monotonicMs() + WORK_MS;
   const slice = Buffer.from(request.base64, 'base64');
   const config = await getConfig(context, parts, request, slice);
-  const store =
-    config.kind === 'hl7' ? hl7Loader(parts, config, request, timeZone) : fhirLoader(parts, config, request);
-  const problems: LoadProblem[] = [];
-  let [next, stored] = [position, 0];
-  const load = async ({ line, bytes, problem }: FileRecord): Promise<void> => {
-    if (problem !== undefined) problems.push({ line, isHeld: false, problem });
-    if (bytes === undefined) return;
-    const refusal = await store(bytes);
-    if (refusal === undefined) stored += 1;
-    else problems.push({ line, ...refusal });
-  };
-  let writing: Promise<unknown> = Promise.resolve();
-  for (const group of inGroups(splitRecords(config.kind, slice, position, isLast))) {
-    // One group is parsed while the store writes the one before. The pause lets that request leave first.
-    await clock.sleep(1);
-    const previous = writing;
-    writing = Promise.all(group.map(load));
-    writing.catch(() => undefined);
-    await previous;
-    next = group.at(-1)?.next ?? next;
-    if (clock.monotonicMs() >= endMs || problems.length >= ENOUGH_PROBLEMS || !isServing()) break;
+  let file = await openFile(context, parts, request, config.kind);
+  // The client has missed a response, and learns where to continue.
+  if (position.offset < file.position.offset) return progressOf(file);
+  if (file.state !== 'uploading' || position.offset > file.position.offset)
+    throw badFile('position: the file is complete, or this is not "next" of the previous response');
+  await parts.files.table.checkRoom(file);
+  const { exportedWallMs, unreadable: earlierProblems } = file;
+  const read =
+    config.kind === 'hl7'
+      ? hl7Reader(parts, config, exportedWallMs, timeZone)
+      : fhirReader(parts, config, exportedWallMs);
+  for (const group of inGroups(splitRecords(config.kind, slice, file.position, isLast))) {
+    const records: ReadRecord[] = [];
+    const unreadable: LoadProblem[] = [];
+    for (const { line, bytes, problem } of group) {
+      const record = bytes === undefined ? problem : read(bytes);
+      if (typeof record === 'string') unreadable.push({ line, problem: record });
+      else if (record !== undefined) records.push({ line, ...record });
+    }
+    const next = group.at(-1)?.next ?? file.position;
+    const isEnd = isLast && next.offset === position.offset + slice.length;
+    const whenComplete = file.records + records.length === 0 ? 'stored' : 'waiting';
+    const state = isEnd ? whenComplete : 'uploading';
+    file = await parts.files.append({ ...file, position: next, state }, records, unreadable);
+    const isEnough = clock.monotonicMs() >= endMs || file.unreadable - earlierProblems >= ENOUGH_PROBLEMS;
+    if (isEnd || isEnough || !isServing()) break;
   }
-  await writing;
-  return { next, stored, problems: problems.toSorted((a, b) => a.line - b.line) };
+  return progressOf(file);
 }

@@ -2,9 +2,19 @@
  * Splits a slice of an HL7 batch file (HL7 v2.5 section 2.10.3) or of FHIR NDJSON into records. It reads bytes as Latin-1,
  * which is safe because no character of UTF-8 or GB18030 contains a control byte. Pure.
  */
-import { SLICE_BYTES, type FilePosition } from '#cluster/contracts/his-bulk.js';
+import { SLICE_BYTES } from '#cluster/contracts/his-bulk.js';
 
 export type FileFormat = 'hl7' | 'fhir';
+
+export interface FilePosition {
+  readonly offset: number;
+  /** Counts from 1. */
+  readonly line: number;
+  /** The position is inside a record that was refused as too large. */
+  readonly isSkipping?: boolean;
+  /** The number of messages since a BHS segment whose BTS has not come yet. */
+  readonly batchMessages?: number;
+}
 
 /** A blank line or a batch segment has neither `bytes` nor `problem`. */
 export interface FileRecord {

@@ -1,21 +1,17 @@
 /** Keeps the messages that were put on no card, and carries out a reviewer's decision about them. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Handlers, ParamsOf } from '#cluster/base/contract.js';
-import type { HeldFileRecord, HisReviewContract } from '#cluster/contracts/his-review.js';
+import type { HisReviewContract } from '#cluster/contracts/his-review.js';
 import { Hl7Error } from '../../../base/hl7/message.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
-import {
-  FileChangeError,
-  IdentityError,
-  type HisEvent,
-  type RefusedMessage,
-} from '../../connectors/his-adapter.js';
+import { IdentityError, type HisEvent, type RefusedMessage } from '../../connectors/his-adapter.js';
 import { describeRefusal } from '../../connectors/hl7/refusals.js';
 import type { CopyOf } from '../../../base/settings.js';
 import type { storedInterfaces } from '../../connectors/interfaces/stored-interfaces.js';
 import type { MessageLog } from '../../connectors/interfaces/message-log.js';
 import { decideHeldChanges, listHeldChanges } from '../../connectors/polling/held-changes.js';
+import type { LoadedFiles } from '../bulk/loaded-files.js';
 import type { IndexIngest, Submission } from '../index-ingest.js';
 import type { IndexKeys } from '../index-keys.js';
 import { patientIdOf, type IndexChange } from '../index-writer.js';
@@ -27,6 +23,7 @@ type Decision = ParamsOf<HisReviewContract['resolveReview']>;
 interface Parts {
   readonly keys: IndexKeys;
   readonly ingest: IndexIngest;
+  readonly files: LoadedFiles;
   readonly messages: MessageLog;
   readonly configs: CopyOf<typeof storedInterfaces>;
 }
@@ -51,6 +48,13 @@ function reassign(event: HisEvent, patientId: string): HisEvent {
   return { ...event, patient: { ...patient, id: patientId }, corrects: 'none' };
 }
 
+/** Returns who has loaded the file from which release 1.3.0 has left this entry, or an empty ID if that is unknown. */
+function findLoader({ reason, source }: HeldMessage): string | undefined {
+  const isFromFile =
+    reason === 'fileChange' || (source && 'hl7' in source && source.exportedWallMs !== undefined);
+  return source?.loadedBy ?? (isFromFile === true ? '' : undefined);
+}
+
 export class ReviewList {
   readonly table: ReviewStore;
   readonly #context: FeatureContext;
@@ -71,10 +75,6 @@ export class ReviewList {
         return { done: true };
       },
       reviewContent: async ({ id }) => (await this.table.get(id)).content,
-      fileChanges: async ({ id }) => {
-        const held = id === undefined ? await this.table.listFileChanges() : [await this.table.get(id)];
-        return { records: held.flatMap((one) => this.#findFileRecord(one) ?? []) };
-      },
       resolveReview: (decision) => this.#resolve(decision),
       discardReview: async ({ id }) => {
         await this.table.get(id);
@@ -98,7 +98,7 @@ export class ReviewList {
       problem,
       wallMs: this.#context.clock.wallMs(),
       content: { text, ...patients },
-      source: source && { ...source, exportedWallMs: review.exportedWallMs, loadedBy: review.loadedBy },
+      source,
     });
   }
 
@@ -113,7 +113,7 @@ export class ReviewList {
     version?: string,
   ): Promise<IdentityError | undefined> {
     const { keys, ingest, messages } = this.#parts;
-    const { interfaceId, events, eventWallMs, loadedBy } = submission;
+    const { interfaceId, events, eventWallMs } = submission;
     const text = JSON.stringify(events);
     const digest = keys.hash('events', interfaceId, text + (version ?? ''));
     const entry = { interfaceId, direction: 'in', type, outcome: 'ok', content: { request: text } } as const;
@@ -134,31 +134,10 @@ export class ReviewList {
         problem: error.message,
         wallMs: this.#context.clock.wallMs(),
         content: { text, ...error.patients },
-        source: {
-          events,
-          eventWallMs,
-          loadedBy,
-          ...(error instanceof FileChangeError && { changes: error.changes }),
-        },
+        source: { events, eventWallMs },
       });
       return error;
     }
-  }
-
-  /** Keeps the events rather than the message, so that no later setting changes whom they are about. */
-  holdForApproval(
-    held: Pick<HeldMessage, 'id' | 'interfaceId' | 'type' | 'content'>,
-    { events, eventWallMs, loadedBy, verdict }: IndexChange,
-    { reason, message: problem, changes }: FileChangeError,
-  ): Promise<void> {
-    const source = { events, eventWallMs, loadedBy, verdict, changes };
-    return this.#put({ wallMs: this.#context.clock.wallMs(), ...held, reason, problem, source });
-  }
-
-  #findFileRecord({ id, reason, source }: HeldMessage): HeldFileRecord | undefined {
-    if (reason !== 'fileChange' || source === undefined || !('events' in source)) return undefined;
-    const { loadedBy = '', changes = [] } = source;
-    return { id, version: this.#parts.keys.hash('fileChange', JSON.stringify(source)), loadedBy, changes };
   }
 
   /** Shares the transactions of the index, so that a flood of refusals costs no more than a feed does. */
@@ -182,6 +161,8 @@ export class ReviewList {
     // The authority may just have been chosen on the other node.
     await configs.readAtLeader();
     try {
+      const loadedBy = findLoader(held);
+      if (loadedBy !== undefined) return await this.#passToApproval(held, loadedBy, decision);
       const { verdict, ...change } = await this.#decide(held, decision);
       const entry = {
         interfaceId,
@@ -191,22 +172,13 @@ export class ReviewList {
         content: { request: text },
       } as const;
       const submission = { ...change, interfaceId, digest, statements: [messages.planInsert(digest, entry)] };
-      await ingest
-        .submit(submission)
-        .catch((error: unknown) => {
-          // A verdict covers only the card that the reviewer saw. The card or the settings may have changed since.
-          const isAsSeen =
-            error instanceof IdentityError && isDeepStrictEqual(error.patients?.stored, held.content.stored);
-          if (verdict === undefined || !isAsSeen) throw error;
-          return ingest.submit({ ...submission, verdict });
-        })
-        .catch(async (error: unknown) => {
-          if (!(error instanceof FileChangeError)) throw error;
-          // A reviewer's decision is kept, and takes effect with the approval.
-          await this.holdForApproval(held, { ...change, verdict }, error);
-          if (decision.action === 'replay' || decision.action === 'approve')
-            throw stillRefused(error.message, 'approval');
-        });
+      await ingest.submit(submission).catch((error: unknown) => {
+        // A verdict covers only the card that the reviewer saw. The card or the settings may have changed since.
+        const isAsSeen =
+          error instanceof IdentityError && isDeepStrictEqual(error.patients?.stored, held.content.stored);
+        if (verdict === undefined || !isAsSeen) throw error;
+        return ingest.submit({ ...submission, verdict });
+      });
       return { patientRefs: [...new Set(change.events.map((event) => keys.patientRef(patientIdOf(event))))] };
     } catch (error) {
       if (!(error instanceof IdentityError || error instanceof Hl7Error)) throw error;
@@ -223,15 +195,19 @@ export class ReviewList {
     }
   }
 
-  async #decide(held: HeldMessage, { action, patientId = '', version }: Decision): Promise<IndexChange> {
+  /** The entry stays open until its file is stored. */
+  async #passToApproval(held: HeldMessage, loadedBy: string, { action }: Decision): Promise<never> {
+    if (loadedBy === '') throw stillRefused('it is not known who has loaded it', 'resend');
+    if (action !== 'replay') throw stillRefused('it came from a file, and can only be replayed', 'approval');
+    const { events, eventWallMs } = await this.#read(held, undefined);
+    const origin = { interfaceId: held.interfaceId, loadedBy, exportedWallMs: held.wallMs };
+    await this.#parts.files.adopt(origin, { line: 0, events, eventWallMs, digest: held.id });
+    throw stillRefused('it came from a file, and now waits for a second person', 'approval');
+  }
+
+  async #decide(held: HeldMessage, { action, patientId = '' }: Decision): Promise<IndexChange> {
     const change = await this.#read(held, action === 'assign' ? patientId : undefined);
     if (action === 'replay') return change;
-    if (action === 'approve') {
-      const record = this.#findFileRecord(held);
-      if (record === undefined || record.version !== version)
-        throw stillRefused('it has changed since it was listed', 'approval');
-      return { ...change, approvedChanges: record.changes };
-    }
     // The reviewer has compared only one patient.
     const isMerge = change.events.some(({ kind }) => kind === 'merge');
     if (
@@ -251,17 +227,11 @@ export class ReviewList {
 
   /** The message keeps its own time, so that it does not overwrite what has arrived since. */
   async #read(
-    { id: heldId, reason, source, interfaceId, wallMs }: HeldMessage,
+    { id: heldId, source, interfaceId, wallMs }: HeldMessage,
     patientId: string | undefined,
   ): Promise<IndexChange> {
     if (source === undefined) throw stillRefused('it was not kept whole', 'resend');
-    // An entry that has been refused for another reason since shows another card than its verdict was about.
-    if ('events' in source)
-      return {
-        eventWallMs: wallMs,
-        ...source,
-        verdict: reason === 'fileChange' ? source.verdict : undefined,
-      };
+    if ('events' in source) return { events: source.events, eventWallMs: source.eventWallMs ?? wallMs };
     const config = this.#parts.configs.active.settings.find(({ id }) => id === interfaceId);
     if (config?.kind !== 'hl7' && config?.kind !== 'push')
       throw stillRefused('its interface has been deleted', 'resend');
@@ -274,12 +244,11 @@ export class ReviewList {
       return { events, eventWallMs };
     }
     const { readAgain } = await import('../../connectors/hl7/receiver.js');
-    const change = readAgain(bytes, config, {
+    return readAgain(bytes, config, {
       timeZone: this.#context.timeZone,
       wallMs: source.exportedWallMs ?? wallMs,
       isHistory: source.exportedWallMs !== undefined,
       patientId,
     });
-    return source.exportedWallMs === undefined ? change : { ...change, loadedBy: source.loadedBy ?? '' };
   }
 }

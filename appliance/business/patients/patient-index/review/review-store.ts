@@ -1,5 +1,5 @@
 /** The table of the review list. */
-import type { FileChange, ReviewContent, ReviewEntry } from '#cluster/contracts/his-review.js';
+import type { ReviewContent, ReviewEntry } from '#cluster/contracts/his-review.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
@@ -10,6 +10,7 @@ interface Hl7Source {
   readonly hl7: string;
   /** How many rows of his_review_parts continue `hl7`. */
   readonly partCount?: number;
+  /** Only for a record of a file, which release 1.3.0 has left here. */
   readonly exportedWallMs?: number | undefined;
   readonly loadedBy?: string | undefined;
 }
@@ -22,10 +23,8 @@ export interface HeldMessage extends Omit<ReviewEntry, 'canReplay'> {
     | {
         readonly events: readonly HisEvent[];
         readonly eventWallMs?: number | undefined;
+        /** As in `Hl7Source`. */
         readonly loadedBy?: string | undefined;
-        /** For the reason `fileChange`: what needs approval, and a reviewer's earlier decision. */
-        readonly changes?: readonly FileChange[];
-        readonly verdict?: 'confirm' | 'replace' | undefined;
       }
     | undefined;
 }
@@ -41,9 +40,7 @@ const INTO = `INTO his_reviews
   (id, interface_id, type, reason, problem, can_replay, wall_ms, changed_wall_ms, sealed) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)`;
 const COLUMNS = 'id, interface_id AS interfaceId, type, reason, problem, wall_ms AS wallMs';
 const OPEN = 'FROM his_reviews WHERE sealed IS NOT NULL';
-const FILE_CHANGES = `${OPEN} AND reason = 'fileChange' AND can_replay`;
-const LIST = `SELECT ${COLUMNS}, can_replay, (SELECT COUNT(*) ${OPEN}) AS count,
-  (SELECT COUNT(*) ${FILE_CHANGES}) AS file_changes ${OPEN}
+const LIST = `SELECT ${COLUMNS}, can_replay, (SELECT COUNT(*) ${OPEN}) AS count ${OPEN}
   ORDER BY reason = 'unsupported', reason = 'invalid', reason = 'fileChange', wall_ms LIMIT 200`;
 
 export function planClose(id: string, nowWallMs: number): Statement {
@@ -115,16 +112,13 @@ export class ReviewStore {
   async list(): Promise<{
     readonly entries: readonly ReviewEntry[];
     readonly count: number;
-    readonly fileChangeCount: number;
   }> {
     const rows = await this.#context.store.readLatest([LIST]);
     return {
       entries: rows.map(
-        ({ count, file_changes, can_replay, ...row }) =>
-          ({ ...row, canReplay: can_replay === 1 }) as ReviewEntry,
+        ({ count, can_replay, ...row }) => ({ ...row, canReplay: can_replay === 1 }) as ReviewEntry,
       ),
       count: Number(rows[0]?.count ?? 0),
-      fileChangeCount: Number(rows[0]?.file_changes ?? 0),
     };
   }
 
@@ -154,13 +148,6 @@ export class ReviewStore {
     const held = await this.find(id);
     if (held === undefined) throw businessErrors.HIS_NOT_FOUND({ what: 'message' });
     return held;
-  }
-
-  async listFileChanges(): Promise<readonly HeldMessage[]> {
-    const rows = await this.#context.store.read([
-      `SELECT ${COLUMNS}, sealed ${FILE_CHANGES} ORDER BY wall_ms, rowid LIMIT 100`,
-    ]);
-    return rows.map((row) => this.#decrypt(row));
   }
 
   #decrypt({ sealed, ...entry }: { readonly sealed: string | null }): HeldMessage {

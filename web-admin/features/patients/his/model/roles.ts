@@ -14,5 +14,8 @@ export const MASKED_MESSAGE_READERS = [...OPERATOR_ROLES, 'complianceOfficer'] a
 /** A message may contain a report, so the roles that run the system cannot see its values. */
 export const FULL_MESSAGE_READERS = ['complianceOfficer'] as const;
 
-/** May approve a merge, or a change of what identifies a patient, from a file that another person has loaded. */
-export const FILE_CHANGE_APPROVERS = ['dutyManager', 'complianceOfficer'] as const;
+/** May see what another person's file would change, and approve it. */
+export const FILE_APPROVERS = ['dutyManager', 'complianceOfficer'] as const;
+
+/** May list the loaded files with their problems, and discard one. */
+export const FILE_HANDLERS = [...OPERATOR_ROLES, 'complianceOfficer'] as const;

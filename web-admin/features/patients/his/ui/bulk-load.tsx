@@ -1,55 +1,36 @@
-/** Loads a file of patients. This page holds the position in the file, so it must stay open. */
+/** Uploads a file of patients, and lists the loaded files. The page must stay open during an upload. */
 import { Alert, Button, Form, Progress, Space } from 'antd';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { instantOf } from '#cluster/base/calendar.ts';
-import type { LoadedSlice, LoadProblem } from '#cluster/contracts/his-bulk.ts';
+import type { LoadedSlice } from '#cluster/contracts/his-bulk.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
-import { callApi, saveFile } from '#web-admin/ui/api.ts';
+import { callApi } from '#web-admin/ui/api.ts';
 import { SubmitButton } from '#web-admin/ui/buttons.tsx';
 import { SelectField } from '#web-admin/ui/fields.tsx';
 import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
-import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { toBase64 } from '#web-admin/ui/upload.ts';
 import type { SavedInterface } from '../schemas.ts';
 import { DateTimeField } from '#web-admin/ui/date-fields.tsx';
+import { LoadedFiles } from './loaded-files.tsx';
+import { REFRESH_MS } from './parts.tsx';
 
 /** As in the API. */
 const SLICE_BYTES = 1024 * 1024;
-/** So many problems suggest a wrong setting, which should not fill the review list. */
+/** So many problems suggest a wrong setting. */
 const PROBLEMS_TO_PAUSE = 500;
-const START: LoadedSlice = { next: { offset: 0, line: 1 }, stored: 0, problems: [] };
+const START: LoadedSlice = { next: { offset: 0, fileId: '' }, records: 0, unreadable: 0 };
 
 interface Values {
   readonly interfaceId: string;
   readonly exported: string;
 }
 
-function Problems({ problems }: Pick<LoadedSlice, 'problems'>): ReactNode {
-  const t = useTexts();
-  const outcomeOf = ({ isHeld }: LoadProblem): string => t(isHeld ? 'bulk.held' : 'bulk.refused');
-  const save = (): void => {
-    const lines = problems.map((one) => `${String(one.line)}\t${outcomeOf(one)}\t${one.problem}\n`);
-    saveFile(new Blob(lines), 'load-problems.txt');
-  };
-  return (
-    <>
-      <Button className="gap-above gap-below" onClick={save}>
-        {t('bulk.download')}
-      </Button>
-      <DataTable<LoadProblem>
-        rowKey="line"
-        pageSize={10}
-        rows={problems}
-        columns={[
-          column(t('common.line'), 'line'),
-          column(t('bulk.outcome'), outcomeOf),
-          column(t('common.problem'), 'problem'),
-        ]}
-      />
-    </>
-  );
+interface Props {
+  readonly interfaces: readonly SavedInterface[];
 }
 
 function LoadProgress(props: {
@@ -57,10 +38,10 @@ function LoadProgress(props: {
   readonly fileBytes: number;
   readonly isBusy: boolean;
 }): ReactNode {
-  const { next, stored, problems } = props.total;
+  const { next, records, unreadable } = props.total;
   const t = useTexts();
   const isDone = next.offset >= props.fileBytes;
-  const whenIdle = isDone && problems.length === 0 ? 'success' : 'warning';
+  const whenIdle = isDone && unreadable === 0 ? 'success' : 'warning';
   const whenOpen = props.isBusy ? 'bulk.running' : 'bulk.paused';
   return (
     <div className="bulk-progress gap-above">
@@ -69,14 +50,13 @@ function LoadProgress(props: {
         showIcon
         role="status"
         type={props.isBusy ? 'info' : whenIdle}
-        title={t(isDone ? 'bulk.done' : whenOpen, { stored, problems: problems.length })}
+        title={t(isDone ? 'bulk.done' : whenOpen, { records, unreadable })}
       />
-      {problems.length === 0 ? null : <Problems problems={problems} />}
     </div>
   );
 }
 
-export function BulkLoad({ interfaces }: { readonly interfaces: readonly SavedInterface[] }): ReactNode {
+function Upload({ interfaces, done }: Props & { readonly done: () => void }): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
   const { isBusy, notice, send } = useSubmission();
@@ -97,13 +77,17 @@ export function BulkLoad({ interfaces }: { readonly interfaces: readonly SavedIn
     while (file !== undefined && sum.next.offset < file.size && !signal.aborted) {
       const end = sum.next.offset + SLICE_BYTES;
       const base64 = await toBase64(file.slice(sum.next.offset, end));
-      const { next, stored, problems } = await callApi('POST /api/his/interfaces/:interfaceId/load', {
+      sum = await callApi('POST /api/his/interfaces/:interfaceId/load', {
         params: { interfaceId },
-        body: { exportedWallMs, position: sum.next, base64, isLast: end >= file.size },
+        body: {
+          exportedWallMs,
+          position: sum === START ? { offset: 0 } : sum.next,
+          base64,
+          isLast: end >= file.size,
+        },
       });
-      sum = { next, stored: sum.stored + stored, problems: [...sum.problems, ...problems] };
       setTotal(sum);
-      if (sum.problems.length - total.problems.length >= PROBLEMS_TO_PAUSE) return;
+      if (sum.unreadable - total.unreadable >= PROBLEMS_TO_PAUSE) return;
     }
   };
   const choose = (chosen: File): void => {
@@ -112,7 +96,6 @@ export function BulkLoad({ interfaces }: { readonly interfaces: readonly SavedIn
   };
   return (
     <>
-      <p className="hint">{t('bulk.help')}</p>
       <Form<Values>
         name="bulk"
         layout="vertical"
@@ -120,7 +103,7 @@ export function BulkLoad({ interfaces }: { readonly interfaces: readonly SavedIn
         disabled={isBusy}
         initialValues={options.length === 1 ? { interfaceId: options[0]?.value } : {}}
         onValuesChange={() => setTotal(START)}
-        onFinish={(values) => send(() => load(values))}
+        onFinish={(values) => send(() => load(values).finally(done))}
       >
         <SelectField name="interfaceId" label={t('interfaces.interface')} required options={options} />
         <DateTimeField
@@ -144,6 +127,19 @@ export function BulkLoad({ interfaces }: { readonly interfaces: readonly SavedIn
       {file !== undefined && (isBusy || total !== START) ? (
         <LoadProgress total={total} fileBytes={file.size} isBusy={isBusy} />
       ) : null}
+    </>
+  );
+}
+
+export function BulkLoad({ interfaces }: Props): ReactNode {
+  const t = useTexts();
+  const mayLoad = useHasRole(...OPERATOR_ROLES);
+  const files = useApi('GET /api/his/files', { refetchInterval: REFRESH_MS });
+  return (
+    <>
+      <p className="hint">{t('bulk.help')}</p>
+      <LoadedFiles query={files} />
+      {mayLoad ? <Upload interfaces={interfaces} done={() => void files.refetch()} /> : null}
     </>
   );
 }

@@ -2,14 +2,12 @@
 import { Badge, Tabs } from 'antd';
 import type { ReactNode } from 'react';
 import { useRoute } from 'wouter';
-import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { FILE_CHANGE_APPROVERS } from '../model/roles.ts';
+import { FILE_HANDLERS } from '../model/roles.ts';
 import { BulkLoad } from './bulk-load.tsx';
-import { FileChanges } from './file-changes.tsx';
 import { InterfaceList } from './interface-list.tsx';
 import { MassChanges } from './mass-changes.tsx';
 import { MessageLog } from './message-log.tsx';
@@ -60,7 +58,7 @@ export default function InterfacesPage(): ReactNode {
             children: <Outbox names={names} />,
           },
           { key: 'log', label: t('messageLog.title'), children: <MessageLog names={names} /> },
-          ...(hasRole(account, ...OPERATOR_ROLES)
+          ...(hasRole(account, ...FILE_HANDLERS)
             ? [
                 {
                   key: 'bulk',
@@ -68,19 +66,6 @@ export default function InterfacesPage(): ReactNode {
                   // A load continues while the operator looks at another tab.
                   destroyOnHidden: false,
                   children: <BulkLoad interfaces={list.data?.interfaces ?? []} />,
-                },
-              ]
-            : []),
-          ...(hasRole(account, ...FILE_CHANGE_APPROVERS)
-            ? [
-                {
-                  key: 'changes',
-                  label: (
-                    <>
-                      {t('fileChanges.title')} <Badge count={reviews.data?.fileChangeCount ?? 0} />
-                    </>
-                  ),
-                  children: <FileChanges done={() => void reviews.refetch()} />,
                 },
               ]
             : []),

@@ -148,9 +148,7 @@ export function ReviewList({ query, names }: Props): ReactNode {
     send(work, reload);
   };
   const replayable =
-    query.data?.entries.filter(
-      ({ canReplay, reason }) => canReplay && reason !== 'unsupported' && reason !== 'fileChange',
-    ) ?? [];
+    query.data?.entries.filter(({ canReplay, reason }) => canReplay && reason !== 'unsupported') ?? [];
   const actionsOf = (entry: ReviewEntry): ReactNode => (
     <Space>
       {hasRole(account, ...FULL_MESSAGE_READERS) ? (

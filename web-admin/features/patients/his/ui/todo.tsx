@@ -5,7 +5,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { Todo, TODO_REFRESH_MS } from '#web-admin/ui/todo.tsx';
-import { FileChangesTodo } from './file-changes-todo.tsx';
+import { FilesTodo } from './files-todo.tsx';
 
 export function InterfacesTodo(): ReactNode {
   const t = useTexts();
@@ -16,7 +16,7 @@ export function InterfacesTodo(): ReactNode {
   );
   return (
     <>
-      <FileChangesTodo />
+      <FilesTodo />
       <Todo path="interfaces" tone="bad" text={t('hisKeys.todo')} count={enabled ? switchedOff.length : 0} />
     </>
   );

@@ -1,8 +1,5 @@
-import {
-  FileChangeError,
-  IdentityError,
-  type HisEvent,
-} from '#appliance/business/patients/connectors/his-adapter.js';
+import { IdentityError, type HisEvent } from '#appliance/business/patients/connectors/his-adapter.js';
+import { RecordCheck } from '#appliance/business/patients/patient-index/bulk/record-check.js';
 import { IndexKeys } from '#appliance/business/patients/patient-index/index-keys.js';
 import { IndexReader } from '#appliance/business/patients/patient-index/index-reader.js';
 import {
@@ -43,7 +40,7 @@ async function open(t: TestContext, ...events: HisEvent[]) {
   const apply = async (event: HisEvent, change: Partial<IndexChange> = {}) => {
     const { events = [event] } = change;
     const merged = events.flatMap((one) => (one.kind === 'merge' ? keys.patientRef(one.mergedId) : []));
-    const refs = JSON.stringify([...writer.refsOf(events), ...merged]);
+    const refs = JSON.stringify([...writer.refsOf({ ...change, events }), ...merged]);
     const rows = await store.read([READ_ROWS, refs, refs, refs, refs]);
     const statements = writer.plan(
       { events: [event], eventWallMs: 5000, ...change },
@@ -105,30 +102,9 @@ spec('identities in the patient index', (it) => {
     for (const values of [WANG, LI]) await apply(result('A', values));
     await assertRejects(apply(result('A', { name: '张伟' })), IdentityError);
   });
-
-  it('change by a file only as far as a second person has approved, and gain no trusted number by its merge', async (t) => {
-    const { apply, find } = await open(t, adt('A', WANG), adt('B', LI));
-    const approvedChanges = [
-      { kind: 'merge', patientId: 'A', name: WANG.name, value: `B ${LI.name}` },
-    ] as const;
-    const file = { loadedBy: 'clerk', approvedChanges };
-    for (const event of [
-      adt('A', { phones: LI.phones }),
-      adt('A', { birthDate: LI.birthDate }),
-      adt('A', { idNumber: '11010519491231002X' }),
-      merge('B', 'A'),
-      merge('A', 'C'),
-    ])
-      await assertRejects(apply(event, file), FileChangeError);
-    await assertRejects(apply(adt('A', WANG), { ...file, verdict: 'replace' }), FileChangeError);
-    await apply(merge('A', 'B'), file);
-    await apply(merge('A', 'B'), { loadedBy: 'clerk' });
-    assert.equal((await find('A'))?.phones, []);
-  });
 });
 
 const NOW_MS = 1_700_000_000_000;
-const FILE = { loadedBy: 'clerk' };
 const BOOKED = { id: 'V', status: 'booked', startWallMs: NOW_MS + 100_000_000 } as const;
 const visit = (patientId: string, values: object = {}) =>
   ({ kind: 'appointment', patientId, appointment: { ...BOOKED, ...values } }) as const;
@@ -139,89 +115,58 @@ const siu = (values: object = {}): HisEvent => ({
 
 type Step = readonly [HisEvent, Partial<IndexChange>?];
 
-/** Stores a record of a file, which a second person approves if it needs that. Returns what that person sees. */
-async function approve({ apply }: Awaited<ReturnType<typeof open>>, [event, change]: Step) {
-  try {
-    await apply(event, { ...FILE, ...change });
-    return [];
-  } catch (error) {
-    if (!(error instanceof FileChangeError)) throw error;
-    await apply(event, { ...FILE, ...change, approvedChanges: error.changes });
-    return error.changes.map(({ kind, patientId, name, value }) => [kind, patientId, name, value].join('|'));
-  }
-}
-
 const together = (...events: [HisEvent, ...HisEvent[]]): Step => [events[0], { events }];
 
-cases(
-  "the second person's view of a file's record",
-  async (step: Step, t) => approve(await open(t, adt('A', WANG), adt('B', LI), merge('M', 'A')), step),
-  [
-    ['is empty for a new patient', [adt('N', LI)], []],
-    ['is empty for a patient who is new in this record', together(adt('N', WANG), adt('N', LI)), []],
-    ['is empty for the known values', [adt('A', WANG)], []],
-    ['has a new number', [adt('A', { phones: LI.phones })], ['phone|A|王芳|13900139000']],
-    ['has a new date of birth', [adt('A', { birthDate: LI.birthDate })], ['birthDate|A|王芳|1975-02-03']],
-    [
-      'has a first ID number',
-      [adt('A', { idNumber: '11010519491231002X' })],
-      ['idNumber|A|王芳|11010519491231002X'],
-    ],
-    [
-      'has a replacement',
-      [adt('A', { ...WANG, name: LI.name }), { verdict: 'replace' }],
-      ['replace|A|王芳|李强'],
-    ],
-    ['has a merge', [merge('B', 'A')], ['merge|B|李强|A 王芳']],
-    ['has the merge of an unknown ID', [merge('X', 'A')], ['merge|X||A 王芳']],
-    ['has a merge into an unknown ID', [merge('B', 'X')], ['merge|B|李强|X']],
-    ['is empty for a merge that has been made', [merge('M', 'A')], []],
-    [
-      'has that merge if the record undoes it first',
-      together(merge('M', 'B'), merge('M', 'A')),
-      ['merge|M||B 李强', 'merge|M||A 王芳'],
-    ],
-  ],
-);
-
-spec("the approval of a file's record", (it) => {
-  it('covers only the values that the approver saw, and all of them', async (t) => {
-    const { apply } = await open(t, adt('A', WANG));
-    const approvedChanges = [
-      { kind: 'phone', patientId: 'A', name: WANG.name, value: '13900139000' },
-    ] as const;
-    for (const values of [{ phones: ['13700137000'] }, { phones: LI.phones, birthDate: LI.birthDate }])
-      await assertRejects(apply(adt('A', values), { ...FILE, approvedChanges }), FileChangeError);
-  });
+const moved = (patientId: string): HisEvent => ({
+  ...visit(patientId),
+  notice: { sender: 'his', isNew: false },
 });
 
 cases(
-  "the survivor's confirmed numbers after a file's merge",
-  async (step: Step, t) => {
-    const index = await open(t, adt('A', WANG), adt('B', LI), adt('C', WANG), adt('D', WANG));
-    await approve(index, step);
-    return (await index.find('A'))?.phones;
+  "the changes of a file's record",
+  async ([event, change]: Step, t) => {
+    const { apply } = await open(t, adt('A', WANG), adt('B', LI), merge('M', 'A'), siu());
+    const file = new RecordCheck(1);
+    await apply(event, { ...change, file });
+    return file.changes.map(({ kind, isNew, patientId, name }) =>
+      `${isNew ? '+' : ''}${kind} ${patientId} ${name}`.trim(),
+    );
   },
   [
-    ['include one that both records have', [merge('C', 'A')], WANG.phones],
-    ['lack one that the duplicate does not have', [merge('B', 'A')], []],
-    ['stay if the duplicate is unknown', [merge('X', 'A')], WANG.phones],
-    ['are none after several merges in one message', together(merge('C', 'A'), merge('D', 'A')), []],
+    ['have a new patient', [adt('N', LI)], ['+newPatient N 李强']],
+    ['are none for the known values', together(adt('A', WANG), siu()), []],
+    ['have a new number', [adt('A', { phones: LI.phones })], ['phone A 王芳']],
+    ['have a merge', [merge('B', 'A')], ['merge B 李强']],
+    ['have the merge of an unknown ID', [merge('X', 'A')], ['merge X']],
+    ['have a merge into an unknown ID', [merge('B', 'X')], ['merge B 李强']],
+    ['have a merge of two unknown IDs as new', [merge('X', 'Y')], ['+merge X']],
+    ['have a merge that reverses another', [merge('A', 'M')], ['merge A 王芳']],
+    ['are none for a merge that has been made', [merge('M', 'A')], []],
+    [
+      'have that merge if the record undoes it first',
+      together(merge('M', 'B'), merge('M', 'A')),
+      ['merge M', 'merge M'],
+    ],
+    ['have a cancellation', [siu({ status: 'cancelled' })], ['appointment A 王芳']],
+    [
+      'have both patients of an appointment that moves',
+      [moved('B')],
+      ['+appointment B 李强', 'appointment A'],
+    ],
   ],
 );
 
 cases(
   "the date of birth under a patient's new ID",
-  async ({ before = [], isFile }: { before?: readonly HisEvent[]; isFile?: true }, t) => {
+  async ({ before = [] }: { before?: readonly HisEvent[] }, t) => {
     const index = await open(t, adt('A', WANG), ...before);
     const message = together(adt('N', {}), result('A', {}), merge('A', 'N'));
-    await (isFile ? approve(index, message) : index.apply(...message));
+    await index.apply(...message);
     return (await index.find('N'))?.birthDate;
   },
   [
     ['is carried over to an unknown ID', {}, WANG.birthDate],
     ['is carried over to an ID that only a booking has used', { before: [visit('N')] }, WANG.birthDate],
-    ['is not by a file', { before: [visit('N')], isFile: true }, undefined],
     ['is not to a registered patient', { before: [adt('N', { name: LI.name })] }, undefined],
     [
       'is not from a record that was merged before',
@@ -234,35 +179,16 @@ cases(
 const ASKED = { isCurrent: true, askedWallMs: NOW_MS };
 
 cases(
-  'an appointment is known only from a file',
+  'an appointment that release 1.3.0 knew only from a file stays marked',
   async (steps: readonly Step[], t) => {
-    const { apply, listAppointments } = await open(t, adt('A', WANG));
+    const { apply, listAppointments } = await open(t, adt('A', WANG), siu({ isOnlyInFile: true }));
     for (const [event, change] of steps) await apply(event, change);
     return (await listAppointments('A')).map(({ isOnlyInFile }) => isOnlyInFile === true);
   },
   [
-    ['if a file has added it', [[siu(), FILE]], [true]],
-    ['not if the feed has', [[siu()]], [false]],
-    ['not if the file repeats the feed', [[siu()], [siu(), FILE]], [false]],
-    ['if the file gives it another time', [[siu()], [siu({ startWallMs: NOW_MS }), FILE]], [true]],
-    ['if the file revives it', [[siu({ status: 'cancelled' })], [siu(), FILE]], [true]],
-    ['until the feed states it', [[siu(), FILE], [siu()]], [false]],
-    [
-      'until the HIS lists it',
-      [
-        [siu(), FILE],
-        [visit('A'), ASKED],
-      ],
-      [false],
-    ],
-    [
-      'also after a confirmation',
-      [
-        [siu(), FILE],
-        [visit('A'), { isCurrent: true }],
-      ],
-      [true],
-    ],
+    ['until the feed states it', [[siu()]], [false]],
+    ['until the HIS lists it', [[visit('A'), ASKED]], [false]],
+    ['also after a confirmation', [[visit('A'), { isCurrent: true }]], [true]],
   ],
 );
 

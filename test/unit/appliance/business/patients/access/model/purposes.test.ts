@@ -33,7 +33,9 @@ const REACH: Readonly<Record<Purpose, string>> = {
   listFollowUp: 'patientNames then followUpPatientsListed',
   addressConsent: 'patientCards',
   compliance: 'patientCards patientCard',
-  maintainIndex: 'loadSlice messageContent reviewContent resolveReview fileChanges sampleInterface',
+  maintainIndex:
+    'loadSlice messageContent reviewContent resolveReview filePreview fileProblems approveFile sampleInterface',
+  reviewFile: 'fileChanges then hisFileChangesViewed',
   share: 'patientCards patientCard readReport',
 };
 

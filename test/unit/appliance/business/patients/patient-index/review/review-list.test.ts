@@ -1,4 +1,4 @@
-import { FileChangeError, IdentityError } from '#appliance/business/patients/connectors/his-adapter.js';
+import { IdentityError } from '#appliance/business/patients/connectors/his-adapter.js';
 import { ReviewList } from '#appliance/business/patients/patient-index/review/review-list.js';
 import type { HeldMessage } from '#appliance/business/patients/patient-index/review/review-store.js';
 import { sha256Of } from '#cluster/base/sha256.js';
@@ -7,25 +7,22 @@ import { openTableContext } from '#test/support/business/table-context.js';
 import { cases } from '#test/support/cases.js';
 import type { TestContext } from '#test/support/spec.js';
 
-const CHANGE = { kind: 'phone', patientId: 'A', name: 'Wang', value: '139' } as const;
 const EVENTS = [{ kind: 'patient', patient: { id: 'A' } }] as const;
-const SOURCE = { events: EVENTS, loadedBy: 'clerk', changes: [CHANGE] };
+const SOURCE = { events: EVENTS, loadedBy: 'clerk' };
 const CARD = { id: 'A', name: 'Wang' };
 const CONTRADICTED = { reason: 'name', content: { text: '', stored: CARD } } as const;
+const FROM_FEED = { ...CONTRADICTED, source: { events: EVENTS } };
 
 interface Submission {
   readonly events: readonly object[];
   readonly statements: readonly Statement[];
   readonly verdict?: string;
-  readonly loadedBy?: string;
-  readonly approvedChanges?: readonly object[];
 }
 
-/** Ordinarily, a record of a file waits for the approval of a new number. */
+/** Ordinarily, release 1.3.0 has held a record of a file, which is replayed. */
 interface Given {
   readonly held?: Partial<HeldMessage>;
   readonly action?: string;
-  readonly version?: string;
   /** The card that the record contradicts now. */
   readonly contradicts?: typeof CARD;
 }
@@ -33,16 +30,18 @@ interface Given {
 async function open({ held, contradicts }: Given, t: TestContext) {
   const context = await openTableContext(t, ['his_reviews']);
   const stored: string[] = [];
-  const submit = async ({ events, statements, verdict, loadedBy, approvedChanges = [] }: Submission) => {
+  const submit = async ({ events, statements, verdict }: Submission) => {
     if (events.length === 0) return context.store.write(statements);
     if (contradicts !== undefined && verdict === undefined)
       throw new IdentityError('name', 'another name', { stated: { id: 'A' }, stored: contradicts });
-    if (loadedBy !== undefined && approvedChanges.length === 0) throw new FileChangeError([CHANGE]);
     return stored.push(`stored ${verdict ?? 'as it is'}`);
   };
   const list = new ReviewList(context, {
     keys: { hash: (...words: string[]) => sha256Of(words.join()), patientRef: String },
     ingest: { submit },
+    files: {
+      adopt: async ({ loadedBy }: { loadedBy: string }) => stored.push(`waits in a file of ${loadedBy}`),
+    },
     messages: { planInsert: () => ['SELECT 1'] },
     configs: { readAtLeader: async () => true },
   } as never);
@@ -64,65 +63,39 @@ cases(
   'a decision about a held record',
   async (given: Given, t) => {
     const { list, stored } = await open(given, t);
-    const [listed] = (await list.handlers.fileChanges({})).records;
-    const decision = {
-      id: 'h',
-      action: given.action ?? 'approve',
-      version: given.version ?? listed?.version,
-    };
+    const decision = { id: 'h', action: given.action ?? 'replay' };
     const isRefused = await Promise.resolve(list.handlers.resolveReview(decision as never)).then(
       () => false,
       (error: unknown) => (error as { code: string }).code === 'HIS_STILL_REFUSED' || String(error),
     );
     if (stored.length > 0) return stored.join();
-    const { reason, source } = await list.table.get('h');
-    return [
-      isRefused === true ? 'refused' : isRefused || 'kept',
-      reason,
-      (source as { verdict?: string }).verdict,
-    ]
-      .join(' ')
-      .trim();
+    return isRefused === true ? `refused ${(await list.table.get('h')).reason}` : isRefused;
   },
   [
-    ['stores it with the approval', {}, 'stored as it is'],
-    ['needs the version that was listed', { version: 'older' }, 'refused fileChange'],
-    ['approves nothing that is held for another reason', { held: CONTRADICTED }, 'refused name'],
-    ['is no approval if it is a replay', { action: 'replay' }, 'refused fileChange'],
+    ['passes it on to a second person', {}, 'waits in a file of clerk'],
+    ['does so whatever it was held for', { held: CONTRADICTED }, 'waits in a file of clerk'],
+    ['does not if its loader is unknown', { held: { source: { events: EVENTS } } }, 'refused fileChange'],
     [
-      "waits for the approval if it is a reviewer's verdict on a file",
+      'does not if only its export time shows that it came from a file',
+      { held: { ...CONTRADICTED, source: { hl7: '', exportedWallMs: 1 } } },
+      'refused name',
+    ],
+    [
+      "takes no reviewer's verdict on it",
       { held: CONTRADICTED, contradicts: CARD, action: 'replace' },
-      'kept fileChange replace',
+      'refused name',
     ],
+    ['stores a message of the feed', { held: FROM_FEED }, 'stored as it is'],
     [
-      'needs no approval for a message of the feed',
-      { held: { ...CONTRADICTED, source: { events: EVENTS } }, contradicts: CARD, action: 'replace' },
+      'applies a verdict to that',
+      { held: FROM_FEED, contradicts: CARD, action: 'replace' },
       'stored replace',
     ],
+    ['applies none in a replay', { held: FROM_FEED, contradicts: CARD }, 'refused name'],
     [
-      'applies that verdict with the approval',
-      {
-        held: { content: CONTRADICTED.content, source: { ...SOURCE, verdict: 'replace' } },
-        contradicts: CARD,
-      },
-      'stored replace',
-    ],
-    [
-      'does not apply it to a card that has changed since',
-      {
-        held: { content: CONTRADICTED.content, source: { ...SOURCE, verdict: 'replace' } },
-        contradicts: { ...CARD, name: 'Li' },
-      },
-      'refused name replace',
-    ],
-    [
-      'does not apply it after a refusal for another reason',
-      {
-        held: { ...CONTRADICTED, source: { events: EVENTS, verdict: 'replace' } },
-        contradicts: CARD,
-        action: 'replay',
-      },
-      'refused name replace',
+      'applies none to a card that has changed since',
+      { held: FROM_FEED, contradicts: { ...CARD, name: 'Li' }, action: 'replace' },
+      'refused name',
     ],
   ],
 );
