@@ -51,11 +51,17 @@ export function listSentKeys(
   return keysOf(name).filter((key) => sent.includes(key));
 }
 
+/** Whether the answer to an operation has records about patients, which must each say whose they are. */
+export function needsOwner(name: OperationName): boolean {
+  const { mode, record = '' } = OPERATIONS[name];
+  return mode !== 'write' && (record === 'patient' || record in STATUSES);
+}
+
 export function findKeyGap(kind: InterfaceKind, operation: KeyedOperation): KeyGap | undefined {
   const { name, template = '', fields = {} } = operation;
-  const { mode, record = '' } = OPERATIONS[name];
+  const { mode, record } = OPERATIONS[name];
   if (keysOf(name).length > 0 && listSentKeys(kind, operation).length === 0) return { lacks: 'request' };
-  if (mode === 'write' || !(record === 'patient' || record in STATUSES)) return undefined;
+  if (!needsOwner(name)) return undefined;
   const [columns] = template.split(/\bFROM\b/i);
   if (kind === 'sql' && listSentKeys(kind, { name, template: columns }).length > 0)
     return { lacks: 'selected' };

@@ -177,5 +177,7 @@ spec('mapping a HIS in the panel', { deadlineMs: 120_000 }, (it, before) => {
     await click('Save');
     await page.getByRole('dialog').getByText("Map the HIS's patient ID").first().waitFor();
     await shoot('missing-key');
+    const marked = page.locator('.ant-form-item-has-error label');
+    assert.equal(await marked.allTextContents(), ['Patient ID']);
   });
 });

@@ -12,6 +12,7 @@ import {
   statusesOf,
   type OperationName,
 } from '#cluster/schema/his-catalogue.ts';
+import { needsOwner } from '#cluster/schema/his-keys.ts';
 import type { MappedConfig } from '#cluster/schema/interfaces.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { Field, TextField } from '#web-admin/ui/fields.tsx';
@@ -70,7 +71,11 @@ function OperationCard({ kind, syntax, index, name, remove }: CardProps): ReactN
           <Field
             key={field}
             name={[index, 'fields', field]}
-            label={isRequired ? label : t('mapping.optional', { label })}
+            label={
+              isRequired || (field === 'patientId' && needsOwner(name))
+                ? label
+                : t('mapping.optional', { label })
+            }
           >
             <AutoComplete options={paths} />
           </Field>
