@@ -83,6 +83,8 @@ export interface RecipientEntry {
   readonly number: string;
   readonly name: string;
   readonly appointmentWallMs: number | null;
+  /** With `withCells`: the values of its row, other than the name, that a message or a script can contain. */
+  readonly cells?: string;
   readonly channel: CampaignChannel;
   readonly state: RecipientState;
   readonly result: RecipientResult | null;
@@ -157,6 +159,7 @@ export const CAMPAIGNS_CONTRACT = {
     result: optional(oneOf(...RECIPIENT_RESULTS)),
     number: optional(text(40)),
     beforePosition: optional(integer(0)),
+    withCells: optional(boolean),
     limit: integer(1),
   }).returns<{ readonly entries: readonly RecipientEntry[] }>(),
 

@@ -9,8 +9,10 @@ import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
+import { approvePending } from '#test/support/panel/approve-pending.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { waitFor } from '#test/support/wait.js';
 
 const SCREENSHOTS = process.env['WARDLINE_SCREENSHOTS'];
 
@@ -95,6 +97,12 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await click('Save');
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     assert.is((await scene.read(id)).settings.attemptsMax, 3);
+    await see('请两周后复诊。');
+    await click('Start');
+    await click('OK');
+    await waitFor('the start is requested', () => pages.panel.identity.options.cache.approvals[0]);
+    await approvePending(pages.panel);
+    await page.getByRole('button', { name: 'OK', exact: true }).waitFor({ state: 'hidden' });
     await click('Start');
     await click('OK');
     await see('Running');
@@ -123,6 +131,7 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
       await report('dutyManager'),
       /13911110002,'=1\+1,.*\r\n.*13911110001,王珅,,agent,delivered,reached/,
     );
+    assert.match(await report('complianceOfficer'), /From the file\r\n.*,请按时服药。\r\n/);
     assert.match(await report('supervisor'), /139\*{4}0001,王\*\*,/);
     assert.match(await report('agent'), 'PANEL_NOT_ALLOWED');
     assert.ok(pages.panel.store.entries.some(({ action }) => action === 'campaignExported'));
@@ -210,7 +219,7 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await see('Send broadcast 高温红色预警');
     await inspect('broadcast', '高温红色预警');
 
-    const url = `/api/approvals/${pages.panel.identity.options.cache.approvals[0]?.approvalId}/decision`;
+    const url = `/api/approvals/${pages.panel.identity.options.cache.approvals.find(({ kind }) => kind === 'broadcast')?.approvalId}/decision`;
     const own = await page.evaluate<string>(
       `fetch('${url}', { method: 'POST', headers: { 'x-wardline': '1', 'content-type': 'application/json' },
         body: '{"decision":"approve"}' }).then((response) => response.text())`,

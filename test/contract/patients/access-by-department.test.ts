@@ -221,7 +221,7 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
       [await upload('李弢', 2), await upload('张三', 2), await upload('张三', 9)],
       Array(3).fill('CAMPAIGN_BAD_CSV'),
     );
-    assert.match(await upload('王珅', 1), /^[0-9a-f]{12}$/);
+    assert.is(await upload('王珅', 1), 'PANEL_APPROVAL_REQUIRED');
   });
 
   it('sends a result to a supervisor, and not to the HIS, unless a call to the patient was answered', async (t) => {
@@ -263,18 +263,16 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     assert.ok((await scene.readReport(patient)).includes('patientAnswerWritten cancel answeredCall'));
   });
 
-  it('needs a second person for free text, also in a campaign that is running, and for many patients', async (t) => {
+  it('needs a second person for free text, also in a campaign that is running, and for a list', async (t) => {
     const scene = await AccessScene.open(t, store);
     const cardiology = await scene.user('supervisor', 'cardiology');
     const manager = await scene.mapClinics();
-    const numbers = (count: number) =>
-      Array.from({ length: count }, (_, index) => `${String(13_700_000_000 + index)},2099-01-01,09:00`);
     for (const [user, settings] of [
       [cardiology, LINK_SMS],
       [manager, { ...LINK_SMS, kind: 'followUp' }],
       [cardiology, { ...COMMON, channels: ['call'], callText: '请回拨另一个号码' }],
       [cardiology, { ...LINK_SMS, ...listOf('number', ['13700000001']) }],
-      [cardiology, { ...STANDARD_SMS, ...listOf('number,date,time', numbers(501)) }],
+      [cardiology, { ...STANDARD_SMS, ...listOf('number,date,time', ['13700000001,2099-01-01,09:00']) }],
     ] as const)
       assert.is(
         await start(user, settings),

@@ -1,4 +1,5 @@
 /** Nothing that one person has loaded reaches the patient index, and an approval covers only what its approver saw. */
+import { STANDARD_TEXTS } from '#appliance/business/channels/campaigns/model/wording.js';
 import { HisFeature } from '#appliance/business/patients/his/feature.js';
 import { encodePatient } from '#appliance/business/patients/patient-index/index-rows.js';
 import {
@@ -7,6 +8,7 @@ import {
 } from '#appliance/business/patients/patient-index/review/review-store.js';
 import type { DeskView } from '#appliance/business/patients/appointments/schemas.js';
 import { DAY_MS } from '#cluster/base/durations.js';
+import type { RecipientEntry } from '#cluster/contracts/campaigns.js';
 import type { FileChange, FilePreview, LoadedSlice, LoadProblem } from '#cluster/contracts/his-bulk.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { AccessScene, CARDIAC, PSYCHIATRIC, type User } from '#test/support/business/access-scene.js';
@@ -165,6 +167,32 @@ spec('a loaded file', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal(await site.readLoaded('P2'), ['appointment', 'isDeceased', 'medication', 'phone']);
     assert.equal(await site.readLoaded('P1'), ['merge', 'newPatient']);
     assert.is((await site.nodes.site.a.panel('reviews')).count, 0);
+  });
+
+  it('tells no patient of a list a false time, even in the standard text, until a second person has seen its rows', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const [loader, manager] = [await scene.user('supervisor', 'cardiology'), await scene.mapClinics()];
+    const { id } = await loader<{ id: string }>('campaigns', {
+      name: '提醒',
+      kind: 'list',
+      channels: ['sms'],
+      smsText: STANDARD_TEXTS.appointment.smsText,
+      attemptsMax: 1,
+      retryMinutes: 60,
+      csvBase64: btoa(`number,date,time,note\n${PATIENTS_NUMBER},2099-01-02,03:00,abc123`),
+    });
+    const control = (action: string) => loader(`campaigns/${id}/control`, { action });
+    assert.is(await control('start'), 'PANEL_APPROVAL_REQUIRED');
+    assert.is(await control('resume'), 'CAMPAIGN_WRONG_STATE');
+    const readCells = async (user: User) =>
+      (await user<RecipientEntry[]>(`campaigns/${id}/recipients`, {})).map(({ cells }) => cells);
+    assert.equal(await readCells(await scene.user('complianceOfficer')), ['2099-01-02 · 03:00 · abc123']);
+    assert.equal(
+      [await readCells(manager), await readCells(loader)],
+      [['2099-01-02 · 03:00 · abc123'], [undefined]],
+    );
+    await scene.approve(id);
+    assert.equal(await control('start'), { done: true });
   });
 
   it('tells the person who has loaded it nothing about the index, and cannot be approved by that person', async (t) => {

@@ -65,7 +65,14 @@ story("a call list takes an agent's result as the patient's only after an answer
     retryMinutes: 60,
     csvBase64: Buffer.from('number\n13800137501\n13800137502\n').toString('base64'),
   });
-  await manager.post(`campaigns/${id}/control`, { action: 'start' });
+  const start = () => manager.post(`campaigns/${id}/control`, { action: 'start' });
+  assert.match(String(await start().catch(String)), 'PANEL_APPROVAL_REQUIRED');
+  const approvals = await manager.get<ApiResponse<'GET /api/approvals'>>('approvals');
+  const { approvalId } = approvals.find(({ subject }) => subject.includes(id))!;
+  await (
+    await site.panel('complianceOfficer')
+  ).post(`approvals/${approvalId}/decision`, { decision: 'approve' });
+  await start();
   t.defer(() => manager.post(`campaigns/${id}/control`, { action: 'stop' }));
   const take = async () => (await agent.post<{ task: { id: string } }>(`call-lists/${id}/next`, {})).task.id;
   const isAgentsWord = async (task: string) =>

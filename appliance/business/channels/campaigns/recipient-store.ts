@@ -320,11 +320,13 @@ export class RecipientStore {
     return rows.map(({ sealed, ...row }) => {
       const content = this.#open(sealed);
       const appointmentWallMs = content.link?.startWallMs ?? null;
+      const { name = '', ...cells } = content.values;
       return {
         ...row,
         number: content.number,
-        name: content.values.name ?? '',
+        name,
         appointmentWallMs,
+        ...(filter.withCells === true && { cells: Object.values(cells).join(' · ') }),
       };
     });
   }

@@ -115,14 +115,15 @@ export function checkAttended(context: ServiceContext, map: ClinicMap, work: Out
 }
 
 /** Counts a patient once, although there is a recipient for each channel. */
-function reachOf({ settings, counts }: CampaignProgress): Reach {
+function countPatients({ settings, counts }: CampaignProgress): number {
   const patients = settings.channels.map((channel) =>
     sum(counts.filter((one) => one.channel === channel).map(({ count }) => count)),
   );
-  return {
-    patients: followsHis(settings) ? 0 : Math.max(0, ...patients),
-    hasFreeText: hasFreeText(settings),
-  };
+  return Math.max(0, ...patients);
+}
+
+function reachOf(settings: CampaignSettings): Reach {
+  return { isFromFile: settings.kind === 'list', hasFreeText: hasFreeText(settings) };
 }
 
 /** What the approver reads. The approval is valid for nothing else. */
@@ -130,7 +131,7 @@ function describeReach(campaign: CampaignProgress): string {
   const { id, settings } = campaign;
   const { name, channels, templateId, smsText, callText, hisDepartments = [], departmentId = '' } = settings;
   const clinics = hisDepartments.join(', ') || (settings.owner === 'hospital' ? '*' : departmentId) || '*';
-  const audience = followsHis(settings) ? clinics : `× ${String(reachOf(campaign).patients)}`;
+  const audience = followsHis(settings) ? clinics : `× ${String(countPatients(campaign))}`;
   const texts = [
     channels.includes('sms') ? [templateId, smsText] : [],
     channels.includes('call') ? [callText] : [],
@@ -179,7 +180,7 @@ export async function createCampaign(
   return (await business('createCampaign', { settings, ...list, by: actor.name })).id;
 }
 
-/** In a campaign that has been started, free text needs a second person again if it is new or gets other patients. */
+/** In a campaign that has been started, a new text or other patients need a second person again, if its start would. */
 export async function editCampaign(
   context: ServiceContext,
   actor: Actor,
@@ -215,9 +216,7 @@ export async function editCampaign(
   );
   const isSending = state === 'running' || state === 'paused';
   const needsApproval =
-    isSending &&
-    (isReworded || (isMoved && wasLimited)) &&
-    needsSecondPerson(reachOf({ ...campaign, settings }));
+    isSending && (isReworded || (isMoved && wasLimited)) && needsSecondPerson(reachOf(settings));
   await (needsApproval && before.kind !== 'broadcast' && before.kind !== 'clinic'
     ? withApproval(subject, save)
     : save());
@@ -245,8 +244,8 @@ export async function controlCampaign(
     : start());
 }
 
-export function needsApprovalToStart(campaign: CampaignProgress): boolean {
-  return campaign.settings.kind !== 'broadcast' && needsSecondPerson(reachOf(campaign));
+export function needsApprovalToStart({ settings }: CampaignProgress): boolean {
+  return settings.kind !== 'broadcast' && needsSecondPerson(reachOf(settings));
 }
 
 /** Starts a broadcast that a second person has approved. */
@@ -268,7 +267,14 @@ export async function startBroadcast(
 /** @throws PANEL_NOT_FOUND, PATIENT_OTHER_DEPARTMENT */
 export async function openRecipients(context: ServiceContext, actor: Actor, id: string) {
   const [{ settings }, map] = await Promise.all([getCampaign(context, actor, id), readClinicMap(context)]);
-  return admit(context, 'serveOutreach', { actor, map, work: outreachOf(settings) }, { subject: id });
+  const business = admit(
+    context,
+    'serveOutreach',
+    { actor, map, work: outreachOf(settings) },
+    { subject: id },
+  );
+  // The approver of a list must see whatever its file puts into a message or a script.
+  return { business, withCells: settings.kind === 'list' && seesFullNumbers(actor.roles) };
 }
 
 export async function listRecipients(
@@ -276,8 +282,8 @@ export async function listRecipients(
   actor: Actor,
   filter: ParamsOf<CampaignsContract['campaignRecipients']>,
 ): Promise<readonly RecipientEntry[]> {
-  const business = await openRecipients(context, actor, filter.id);
-  return masked((await business('campaignRecipients', filter)).entries, actor);
+  const { business, withCells } = await openRecipients(context, actor, filter.id);
+  return masked((await business('campaignRecipients', { ...filter, withCells })).entries, actor);
 }
 
 function masked(entries: readonly RecipientEntry[], actor: Actor): readonly RecipientEntry[] {
@@ -289,7 +295,7 @@ function masked(entries: readonly RecipientEntry[], actor: Actor): readonly Reci
   }));
 }
 
-function reportColumns(zone: string): readonly Column<RecipientEntry>[] {
+function reportColumns(zone: string, withCells: boolean): readonly Column<RecipientEntry>[] {
   return [
     ['Number', ({ number }) => number],
     ['Name', ({ name }) => name],
@@ -302,17 +308,18 @@ function reportColumns(zone: string): readonly Column<RecipientEntry>[] {
     ['Agent', ({ agent }) => agent],
     ['HIS write', ({ writeState }) => writeState],
     ['Changed', ({ changedWallMs }) => timeCell(changedWallMs, zone)],
+    ...(withCells ? [['From the file', ({ cells = '' }: RecipientEntry) => cells] as const] : []),
   ];
 }
 
 async function* readRecipients(
-  business: Awaited<ReturnType<typeof openRecipients>>,
+  { business, withCells }: Awaited<ReturnType<typeof openRecipients>>,
   actor: Actor,
   id: string,
 ): Pages<RecipientEntry> {
   let beforePosition = Number.MAX_SAFE_INTEGER;
   for (let count = 0; count < REPORT_ROWS.max; count += REPORT_ROWS.page) {
-    const filter = { id, beforePosition, limit: REPORT_ROWS.page };
+    const filter = { id, beforePosition, limit: REPORT_ROWS.page, withCells };
     const { entries } = await business('campaignRecipients', filter);
     yield masked(entries, actor);
     const last = entries[REPORT_ROWS.page - 1];
@@ -329,6 +336,7 @@ export async function exportRecipients(
   id: string,
   writeCsv: SheetWriter,
 ): Promise<Buffer> {
-  const pages = readRecipients(await openRecipients(context, actor, id), actor, id);
-  return buffer(writeCsv([await openSheet('Recipients', reportColumns(context.timeZone), pages)]));
+  const opened = await openRecipients(context, actor, id);
+  const columns = reportColumns(context.timeZone, opened.withCells);
+  return buffer(writeCsv([await openSheet('Recipients', columns, readRecipients(opened, actor, id))]));
 }

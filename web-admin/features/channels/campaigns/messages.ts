@@ -28,6 +28,7 @@ export const messages = {
   'campaign.changed': { en: 'Last change', zh: '更新时间' },
   'campaign.channel': { en: 'Channel', zh: '渠道' },
   'campaign.appointment': { en: 'Appointment', zh: '预约时间' },
+  'campaign.cells': { en: 'From the file', zh: '文件中的内容' },
   'campaign.attempts': { en: 'Attempts', zh: '次数' },
   'campaign.dueAt': { en: 'Due at {time}', zh: '计划时间 {time}' },
   'campaign.listHelp': { en: 'The latest 200 are listed.', zh: '显示最近 200 条。' },
@@ -282,12 +283,12 @@ export const messages = {
     zh: '外呼任务分配给该科室的坐席。坐席主管发起的任务只触达该科室负责的门诊科室。',
   },
   'campaign.freeTextHelp': {
-    en: 'Your own wording needs the approval of a duty manager or a compliance officer. The suggested text and SMS templates do not.',
-    zh: '自行编写的内容须经值班主任或合规专员批准；使用建议内容或短信模板则无需批准。',
+    en: 'Your own wording and an imported list need the approval of a duty manager or a compliance officer. The suggested text and SMS templates do not.',
+    zh: '自行编写的内容和表格名单须经值班主任或合规专员批准；使用建议内容或短信模板则无需批准。',
   },
   'campaign.needsApproval': {
-    en: 'This campaign has its own wording or more than {count} patients, so a second person must approve it. Start submits the request. Press Start again once it has been approved.',
-    zh: '该任务含自行编写的内容，或对象超过 {count} 人，须经第二人批准。点击“开始”提交申请，批准后再次点击即可发送。',
+    en: 'This campaign has its own wording or an imported list, so a second person must approve it. Start submits the request. Press Start again once it has been approved.',
+    zh: '该任务含自行编写的内容，或使用表格名单，须经第二人批准。点击“开始”提交申请，批准后再次点击即可发送。',
   },
   'campaign.unattended': {
     en: 'Running campaigns whose clinics no department has been given',

@@ -150,6 +150,9 @@ const Recipient = Type.Object({
   number: Type.String({ description: 'Masked, like the name, for a supervisor.' }),
   name: Type.String(),
   appointmentWallMs: nullable(Type.Number()),
+  cells: Type.Optional(
+    Type.String({ description: 'The other values of an imported row; not for a supervisor.' }),
+  ),
   channel: Channel,
   state: State,
   result: nullable(Result),

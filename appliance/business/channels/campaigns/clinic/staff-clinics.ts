@@ -75,6 +75,6 @@ export async function acknowledgeNotice(
   id: string,
   position: number,
 ): Promise<void> {
-  const business = await openRecipients(context, actor, id);
+  const { business } = await openRecipients(context, actor, id);
   await business('acknowledgeNotice', { id, position, by: actor.name });
 }

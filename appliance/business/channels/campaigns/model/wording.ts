@@ -14,21 +14,14 @@ export const STANDARD_TEXTS = {
 };
 
 /**
- * Returns whether a patient would read or hear words of the campaign's author. An SMS template is approved wording,
- * except in a list, whose cells fill its variables. An agent's script is not, but it reaches patients only through a person.
+ * Returns whether a patient would read or hear words of the campaign's author. An SMS template is approved wording.
+ * An agent's script is not, but it reaches patients only through a person.
  */
-export function hasFreeText({
-  kind,
-  channels,
-  templateId,
-  smsText = '',
-  callText = '',
-}: CampaignSettings): boolean {
+export function hasFreeText({ channels, smsText = '', callText = '' }: CampaignSettings): boolean {
   const isFree = (field: 'smsText' | 'callText', text: string): boolean =>
     text !== '' && Object.values(STANDARD_TEXTS).every((standard) => standard[field] !== text);
-  const hasCells = kind === 'list' && templateId !== undefined;
   return (
-    (channels.includes('sms') && (hasCells || isFree('smsText', smsText))) ||
+    (channels.includes('sms') && isFree('smsText', smsText)) ||
     (channels.includes('call') && isFree('callText', callText))
   );
 }

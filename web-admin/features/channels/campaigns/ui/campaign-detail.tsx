@@ -3,7 +3,6 @@ import { Button, Card, Flex, Space, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OBSTACLE_HINTS } from '#appliance/business/channels/campaigns/model/obstacles.ts';
 import type { CampaignDetail as Detail } from '#appliance/business/channels/campaigns/schemas.ts';
-import { PATIENTS_ALONE_MAX } from '#appliance/business/patients/access/model/reach.ts';
 import { RECIPIENT_STATES, type CampaignChannel } from '#cluster/schema/campaign-states.ts';
 import { splitSms } from '#cluster/rules/sms/model/sms-text.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
@@ -206,12 +205,7 @@ function Notices({ campaign }: Props): ReactNode {
   const notices = [
     ['info', state === 'preparing' && t('campaign.preparing')],
     ['info', state === 'draft' && draft],
-    [
-      'info',
-      state === 'draft' &&
-        campaign.needsApproval &&
-        t('campaign.needsApproval', { count: PATIENTS_ALONE_MAX }),
-    ],
+    ['info', state === 'draft' && campaign.needsApproval && t('campaign.needsApproval')],
     ['error', obstacle !== null && fixText(language, { fix: OBSTACLE_HINTS[obstacle].en })],
     ['warning', withheld > 0 && t('campaign.withheld', { count: withheld })],
     ['warning', unwritten > 0 && t('campaign.unwritten', { count: unwritten })],

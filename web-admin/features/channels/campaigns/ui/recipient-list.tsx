@@ -83,6 +83,7 @@ export function RecipientList({ campaign }: { readonly campaign: CampaignProgres
           column(t('common.number'), (one) => phone(one.number)),
           column(t('common.patient'), 'name', { hidden: isBroadcast }),
           column(t('campaign.appointment'), (one) => at(one.appointmentWallMs), { hidden: isBroadcast }),
+          column(t('campaign.cells'), (one) => one.cells, { hidden: query.data?.[0]?.cells === undefined }),
           column(t('campaign.channel'), (one) => t(`campaignChannel.${one.channel}`), {
             hidden: settings.channels.length === 1,
           }),

@@ -2,9 +2,9 @@ import { needsSecondPerson } from '#appliance/business/patients/access/model/rea
 import { assert, spec } from '#test/support/spec.js';
 
 spec('a message to patients', (it) => {
-  it('needs a second person for any free text, and for more than 500 patients', () => {
-    assert.ok(needsSecondPerson({ patients: 1, hasFreeText: true }));
-    assert.ok(needsSecondPerson({ patients: 501, hasFreeText: false }));
-    assert.not(needsSecondPerson({ patients: 500, hasFreeText: false }));
+  it('needs a second person for any free text, and for any file', () => {
+    assert.ok(needsSecondPerson({ isFromFile: false, hasFreeText: true }));
+    assert.ok(needsSecondPerson({ isFromFile: true, hasFreeText: false }));
+    assert.not(needsSecondPerson({ isFromFile: false, hasFreeText: false }));
   });
 });
