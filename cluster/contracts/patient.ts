@@ -54,10 +54,32 @@ export interface Slot {
   readonly placesLeft?: number;
 }
 
+/** Why the state of an appointment is not known. */
+export interface Doubt {
+  /** `missing`: a list no longer has it. `doubled`: a list has it twice, with different values. */
+  readonly reason: 'missing' | 'unreadable' | 'doubled' | 'unknownStatus';
+  readonly sinceWallMs: number;
+}
+
 export interface Appointment extends Slot {
-  /** `confirmed`: the patient has said that they will attend. */
-  /** `requested`: pending or on the waiting list, so its time does not hold. */
-  readonly status: 'requested' | 'booked' | 'confirmed' | 'cancelled' | 'noShow' | 'fulfilled';
+  /**
+   * `confirmed`: the patient has said that they will attend. `requested`: pending or on the waiting list, so its time does
+   * not hold. `unconfirmed`: it may be booked or cancelled, and its other values are the last that the HIS has stated.
+   */
+  readonly status:
+    | 'requested'
+    | 'booked'
+    | 'confirmed'
+    | 'cancelled'
+    | 'noShow'
+    | 'fulfilled'
+    | 'unconfirmed';
+  /** Only with the status `unconfirmed`. */
+  readonly doubt?: Doubt;
+  /** The HIS has not stated this cancellation. Its row is gone, and the interface says that the HIS cancels in that way. */
+  readonly isDeleted?: boolean;
+  /** The numbers that were given for this booking, as the HIS writes them. They may be another person's. */
+  readonly phones?: readonly string[];
   /** Only a file that release 1.3.0 has loaded says that it is this patient's, so Wardline neither cancels nor moves it. */
   readonly isOnlyInFile?: boolean;
   /** The patient's number within the session, such as `18` or `A018`. */

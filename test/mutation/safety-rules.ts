@@ -109,6 +109,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/business/channels/campaigns/reminder-rules.ts',
       'appliance/business/patients/appointments/contact-changes.ts',
       'appliance/business/patients/his-outbox/appointment-writes.ts',
+      'appliance/business/patients/patient-index/stored-status.ts',
       'appliance/business/patients/patient-index/stored-time.ts',
       'cluster/rules/appointments/model/change-text.ts',
       'cluster/rules/appointments/model/visit-time.ts',

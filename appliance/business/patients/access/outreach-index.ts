@@ -164,6 +164,21 @@ export class OutreachIndex {
     }
   }
 
+  /** Returns the schedule of the patient who has an appointment now, or else that of the patient who had it last. */
+  async findHolder(link: Pick<AppointmentLink, 'patientId' | 'id'>): Promise<PatientSchedule | undefined> {
+    const { keys, directory } = this.#parts;
+    const { id } = link;
+    const visited = new Set<string>();
+    for (let { patientId } = link; ;) {
+      visited.add(patientId);
+      const schedule = await this.findSchedule(keys.patientRef(patientId));
+      if (schedule?.appointments.some((one) => one.id === id) !== false) return schedule;
+      const next = await directory.latest.findMove(keys.itemRef('appointment', patientId, id));
+      if (next === undefined || visited.has(next)) return schedule;
+      patientId = next;
+    }
+  }
+
   /**
    * Returns the refs of the patients who have an appointment on the UTC days that a period touches.
    * @param known The end and the time of an earlier query. Its patients are left out unless they have changed since.

@@ -36,6 +36,11 @@ export class IndexKeys {
     return this.hash('patient', patientId);
   }
 
+  /** Includes the patient, because two systems may use the same ID for different reports. */
+  itemRef(kind: string, patientId: string, id: string): string {
+    return this.hash(kind, patientId, id);
+  }
+
   /** Returns the key of a resident ID, followed by that of its 15-digit form, under which older rows are stored. */
   idNumberKeys(written: string): readonly string[] {
     const id = findResidentId(written);

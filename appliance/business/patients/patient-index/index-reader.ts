@@ -10,6 +10,7 @@ import type { ItemKind } from './index-writer.js';
 import { fullIdOf, type Booking } from './match-appointment.js';
 import { joinHistories, reportOf } from './report-history.js';
 import { allPhonesOf, patientOf, type PatientRecord } from './update-patient.js';
+import { settleStatus, type StoredStatus } from './stored-status.js';
 import { settleTime } from './stored-time.js';
 
 export interface IndexedPatient {
@@ -44,6 +45,8 @@ export interface IndexedItem<Kind extends keyof Items> {
   readonly item: Items[Kind];
   /** The time that the patient was given when the appointment was booked through Wardline. */
   readonly bookedTime?: VisitTime;
+  /** The patients under whose IDs the HIS has had this appointment before, the first one first. */
+  readonly formerPatientIds?: readonly string[];
   readonly eventWallMs: number;
   readonly changedWallMs: number;
 }
@@ -161,7 +164,8 @@ export class IndexReader {
       .map((row) => ({
         row,
         own: decryptFields(this.#dataKey, 'his_items.fields', row) as Booking,
-      }));
+      }))
+      .filter(({ own }) => (own as StoredStatus).status !== 'moved');
     const all = opened.map(({ own }) => own);
     const onlyInFile = new Set(
       all.filter((one) => one.isOnlyInFile === true).map((one) => fullIdOf(one, all)),
@@ -181,21 +185,28 @@ export class IndexReader {
         kind === 'report' && own.length > 1
           ? reportOf(own.map((row) => readReportHistory(this.#dataKey, row)).reduce(joinHistories))
           : fields;
-      const { bookedTime, ...stated }: { readonly bookedTime?: VisitTime } = fields;
+      const { bookedTime, ...stated }: StoredStatus & { readonly bookedTime?: VisitTime } = fields;
       const item: object = present({
-        ...(kind === 'appointment' ? { status: 'booked', ...settleTime(stated) } : joined),
+        ...(kind === 'appointment' ? settleStatus(settleTime(stated as object)) : joined),
         ...(latest.ref === textRef ? {} : { text: '' }),
       });
       return {
         ref: latest.ref,
         item: item as Items[Kind],
-        ...(bookedTime && { bookedTime }),
+        ...present({ bookedTime, formerPatientIds: stated.formerPatientIds }),
         eventWallMs: latest.event_wall_ms,
         changedWallMs: latest.changed_wall_ms,
       };
     });
     // A cancellation may arrive before the appointment that it refers to.
     return items.filter(({ item }) => kind !== 'appointment' || 'startWallMs' in item);
+  }
+
+  /** Returns the ID of the patient to whom the HIS has moved the appointment with this ref. */
+  async findMove(itemRef: string): Promise<string | undefined> {
+    const [row] = await this.#read(['SELECT fields FROM his_items WHERE ref = ?', itemRef]);
+    const stored: StoredStatus = row ? decryptFields(this.#dataKey, 'his_items.fields', row) : {};
+    return stored.status === 'moved' ? stored.movedTo : undefined;
   }
 
   #patientOf(row: ResultRow<typeof BY_REF>): IndexedPatient {

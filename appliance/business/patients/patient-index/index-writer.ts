@@ -287,9 +287,8 @@ export class IndexWriter {
     ];
   }
 
-  /** Includes the patient, because two systems may use the same ID for different reports. */
   itemRef(event: ItemEvent): string {
-    return this.#keys.hash(event.kind, event.patientId, itemOf(event).item.id);
+    return this.#keys.itemRef(event.kind, event.patientId, itemOf(event).item.id);
   }
 
   #plan(event: HisEvent, draft: Draft): readonly Statement[] {

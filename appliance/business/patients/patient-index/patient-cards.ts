@@ -33,7 +33,7 @@ export function referenced<Item extends { readonly id: string }>(entry: {
   readonly ref: string;
   readonly item: Item;
 }): Referenced<Item> {
-  const fields = Object.entries(entry.item).filter(([name]) => name !== 'id' && name !== 'marks');
+  const fields = Object.entries(entry.item).filter(([name]) => !['id', 'marks', 'phones'].includes(name));
   return { ...(Object.fromEntries(fields) as Omit<Item, 'id'>), ref: entry.ref };
 }
 

@@ -6,6 +6,7 @@ import type { ResultRows } from '#cluster/store/result-rows.js';
 import type { DataContext } from '../../base/context.js';
 import { present } from '../connectors/records.js';
 import { decryptFields } from './index-rows.js';
+import { settleStatus, type StoredStatus } from './stored-status.js';
 import { settleTime } from './stored-time.js';
 
 export type ScannedAppointment = Pick<
@@ -36,9 +37,10 @@ export async function scanAppointments(
       const rows: ResultRows<typeof PAGE> = await store.readLatest([PAGE, day, position, PAGE_ROWS]);
       const opened = openGenuine(rows, (row) => ({
         row,
-        fields: present(settleTime(decryptFields(dataKey, 'his_items.fields', row)) as Partial<Appointment>),
+        stored: settleTime(decryptFields(dataKey, 'his_items.fields', row)) as StoredStatus,
       }));
-      for (const { row, fields } of opened) {
+      for (const { row, stored } of opened.filter((one) => one.stored.status !== 'moved')) {
+        const fields = present(settleStatus(stored) as Partial<Appointment>);
         const { startWallMs = NaN, status = 'booked' } = fields;
         if (startWallMs >= fromWallMs && startWallMs < toWallMs)
           found.push({ ...fields, startWallMs, status, patientRef: row.patient_ref });

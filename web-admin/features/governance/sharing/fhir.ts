@@ -28,6 +28,8 @@ const APPOINTMENT_STATUS = {
   cancelled: 'cancelled',
   noShow: 'noshow',
   fulfilled: 'fulfilled',
+  // FHIR has no code for an unknown status. This one says neither booked nor cancelled.
+  unconfirmed: 'pending',
 } as const;
 
 const instant = (wallMs: number): string => new Date(wallMs).toISOString();
