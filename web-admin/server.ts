@@ -123,6 +123,8 @@ async function addSecurity(server: FastifyInstance, { dataKey }: PanelDependenci
   await server.register(rateLimit, {
     ...REQUESTS_MAX,
     global: false,
+    // Behind a proxy, strangers have the address of a webhook's sender and could use up its limit. Its token is the filter.
+    allowList: (request) => request.routeOptions.config.isWebhook === true,
     keyGenerator: (request) => findBrowserId(dataKey, findCookie(request, 'browser')) ?? request.ip,
     errorResponseBuilder: (_request, { ttl }) =>
       panelErrors.PANEL_TOO_MANY_REQUESTS({ seconds: Math.ceil(ttl / 1000) }),

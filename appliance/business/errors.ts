@@ -155,6 +155,17 @@ export const businessErrors = defineErrors({
       zh: '短信只能发往国内号码，以及经两人批准的国家或地区。请改用电话联系，或请运维人员在“短信 → 设置”中添加国家代码。',
     },
   },
+  SMS_NO_TOKEN_HALF: {
+    message:
+      'the second half of a callback token is shown once, and only to the person who approved the token',
+    action: 'If it is lost, an operator requests another token under SMS → Settings.',
+    retryable: false,
+    status: 409,
+    page: {
+      en: 'The second half of a callback token is shown once, and only to the person who approved the token. If it is lost, an operator requests another token under SMS → Settings.',
+      zh: '回调令牌的后半段仅向审批人显示一次。如已遗失，请运维人员在“短信 → 设置”中重新申请令牌。',
+    },
+  },
   SMS_NO_CALLBACK_SOURCES: {
     message: 'a callback token needs a gateway whose addresses have been saved',
     action: 'Enter the addresses of the gateway, and save them once a second person has approved.',

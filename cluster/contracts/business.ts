@@ -95,9 +95,12 @@ export const SELF_SERVICE_CONTRACT = {
     deadlineMs,
   }).returns<IdentityResult>(),
 
-  /** Raises the call's last check to `verified`. A code is valid for five minutes and three guesses, and works once. */
+  /**
+   * Raises the call's last check to `verified`. A code is valid for five minutes and three guesses, and works once. After
+   * `incomplete`, which costs no guess, collect the rest of a long code.
+   */
   enterCode: method({ callId, requestKey, code: text(32), deadlineMs }).returns<
-    { readonly outcome: 'verified' | 'wrong' | 'notVerified' } | Unavailable
+    { readonly outcome: 'verified' | 'wrong' | 'incomplete' | 'notVerified' } | Unavailable
   >(),
 
   /** Returns up to five future appointments that are booked or confirmed, earliest first. `matched` gets only the times. */

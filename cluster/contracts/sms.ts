@@ -71,14 +71,14 @@ export const SMS_CONTRACT = {
   }>(),
   /**
    * Stores the replies and receipts of a provider's callback, and returns the response that the provider expects.
-   * @param body JSON or a form. Without it, the request is only authenticated.
+   * @param body JSON or a form.
    * @param source The address from which the request came.
    * @throws SMS_NOT_FOUND if the token is wrong, SMS_CALLBACK_SOURCE if the address is.
    */
   smsCallback: method({
     token: text(100),
     source: text(64),
-    body: optional(string),
+    body: string,
   }).returns<Readonly<Record<string, string | number | boolean>>>(),
 };
 

@@ -29,6 +29,14 @@ export const configHints = defineHints('config', {
     en: 'Enter up to 32 IPv4 addresses, or networks no larger than 10.20.0.0/24.',
     zh: '请填写最多 32 个 IPv4 地址，或不大于 10.20.0.0/24 的网段。',
   },
+  smsFetched: {
+    en: 'Choose whether replies and receipts are fetched.',
+    zh: '请选择是否主动拉取回复和回执。',
+  },
+  smsQueue: {
+    en: 'Enter the name of the queue as the console shows it, such as Alicom-Queue-1234-SmsUp.',
+    zh: '请填写控制台显示的队列名称，如 Alicom-Queue-1234-SmsUp。',
+  },
   smsCountryCodes: {
     en: 'Enter up to 50 country codes or longer prefixes, such as +852.',
     zh: '请填写最多 50 个国家或地区代码（或更长的号码前缀），例如 +852。',

@@ -17,6 +17,10 @@ const recipients = Type.Optional(
   Type.Integer({ minimum: 1, maximum: 100_000, description: configHints.upTo100000.en }),
 );
 
+const queueName = Type.Optional(
+  Type.String({ pattern: '^[A-Za-z0-9-]{1,120}$', description: configHints.smsQueue.en }),
+);
+
 const GatewaySchema = Type.Object(
   {
     kind: Type.Enum(['smpp', 'http', 'aliyun', 'tencent', 'mas', 'cmpp2', 'cmpp3'], {
@@ -76,6 +80,11 @@ const GatewaySchema = Type.Object(
         { maxItems: 32, description: configHints.smsCallbackSources.en },
       ),
     ),
+    /** Aliyun and Tencent Cloud: replies and receipts are fetched, and no callback is accepted. */
+    isFetched: Type.Optional(Type.Boolean({ description: configHints.smsFetched.en })),
+    /** Aliyun's queues for SmsUp and SmsReport. */
+    replyQueue: queueName,
+    receiptQueue: queueName,
     /** Tencent Cloud only. */
     appId: ascii(20, configHints.smsAppId.en),
     region: ascii(30, configHints.smsRegion.en),

@@ -60,6 +60,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/business/channels/follow-up/link-tokens.ts',
       'appliance/business/channels/sms/code-budgets.ts',
       'appliance/business/channels/sms/one-time-codes.ts',
+      'appliance/business/channels/sms/sms-callbacks.ts',
       'appliance/business/patients/access/caller-identity.ts',
       'appliance/business/patients/access/model/identity-proof.ts',
       'appliance/business/patients/connectors/tie-answers.ts',

@@ -41,8 +41,8 @@ export interface Endpoint {
   /** The request may take long. Its handler gets a `job`, which the user can follow and cancel. */
   readonly isJob?: true;
   /**
-   * Another system posts to this public route. It uses no cookie, so it needs no CSRF header. The body is left unread, and
-   * the handler calls `readWebhookBody` once it has authenticated the sender.
+   * Another system calls this public route. It uses no cookie, so it needs no CSRF header. No limit applies and the body is
+   * left unread, so the handler must first authenticate the sender, from memory. It then calls `readWebhookBody`.
    */
   readonly isWebhook?: true;
   /** Media type of the request body, if it is not JSON. */

@@ -1,4 +1,5 @@
 /** The SMS that the features below `channels` send. channels/sms implements and documents the methods. */
+import { randomInt } from 'node:crypto';
 import type { ParamsOf } from '#cluster/base/contract.js';
 import type { SmsContract } from '#cluster/contracts/sms.js';
 import type { Statement } from '#cluster/store/store-port.js';
@@ -6,6 +7,14 @@ import type { ChangeKind } from '#cluster/rules/appointments/model/change-text.j
 import type { VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
 
 export const CODE_VALID_MS = 300_000;
+
+export const drawCode = (digits: number): string => String(randomInt(10 ** digits)).padStart(digits, '0');
+
+/**
+ * - `incomplete`: it may be the start of the request's long code, and does not count as a guess.
+ * - `ended`: it was not compared, because the request or the site has no guess left. The patient needs a new code.
+ */
+export type CodeVerdict = 'right' | 'wrong' | 'incomplete' | 'ended';
 
 /** Who asks for a code, before it is known whether the number is a patient's. */
 export interface CodeClaim {
@@ -39,14 +48,17 @@ export interface SmsPort {
 
 export interface CodesPort {
   findMobileNumber(written: string): Promise<string | undefined>;
+  findDigits(): Promise<number | undefined>;
   queue(request: CodeRequest): Promise<boolean>;
+  admitGuess(key: string, entered: string): Promise<boolean>;
+  markUsed(key: string): Promise<void>;
 }
 
 export interface PatientMessagesPort {
   readonly canSendCodes: boolean;
   readonly codes: {
-    admit(claim: CodeClaim): Promise<boolean>;
-    accepts(key: string, ownCode: string, entered: string): Promise<boolean>;
+    admit(claim: CodeClaim): Promise<number | undefined>;
+    check(key: string, entered: string, deriveCode?: (digits: number) => string): Promise<CodeVerdict>;
     markUsed(key: string): Promise<void>;
   };
   findMobile(phones: readonly string[]): string | undefined;

@@ -35,6 +35,19 @@ export const SELF_SERVICE_TABLES = defineTables({
   expires_wall_ms INTEGER NOT NULL,
   sealed TEXT NOT NULL)`,
   ],
+  migrations: {
+    70: [
+      'ALTER TABLE code_requests ADD COLUMN digits INTEGER NOT NULL DEFAULT 6',
+      // The codes that were entered in a request, until the right one is.
+      `CREATE TABLE code_guesses (
+  request_id TEXT NOT NULL,
+  guess_key TEXT NOT NULL,
+  is_short INTEGER NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  PRIMARY KEY (request_id, guess_key))`,
+      'CREATE INDEX code_guesses_short ON code_guesses (wall_ms) WHERE is_short',
+    ],
+  },
   tables: {
     report_links: {
       content: { authority: 'encrypted' },
@@ -53,6 +66,13 @@ export const SELF_SERVICE_TABLES = defineTables({
       merge: 'ignore',
       restore: 'never',
       encrypted: ['code_requests.sealed'],
+    },
+    code_guesses: {
+      content: 'data',
+      retention: { expire: [{ days: 2, after: 'wall_ms' }] },
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
     },
     phone_bookings: {
       content: 'data',

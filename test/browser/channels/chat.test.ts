@@ -84,7 +84,7 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
         open: 'Online chat',
         lookup: 'My appointments',
         phone: 'To protect',
-        code: '6-digit',
+        code: 'a code by SMS',
         birth: 'date of birth',
       },
     ];
@@ -130,7 +130,7 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
         request: 'Book gastroenterology in 4 days',
         texts: {
           phone: 'To protect',
-          code: '6-digit',
+          code: 'a code by SMS',
           birth: 'date of birth',
           confirm: 'Go ahead',
           done: 'is booked',

@@ -1,7 +1,7 @@
 /** An operator connects the reference hospital's SMS provider in a browser, against a real business process. */
 import { readSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
-import { CLOUD_ACCOUNT, CLOUD_SIGNATURE } from '#ops/tooling/lab/sms/cloud-account.js';
+import { CLOUD_ACCOUNT, CLOUD_QUEUES, CLOUD_SIGNATURE } from '#ops/tooling/lab/sms/cloud-account.js';
 import { CloudSmsProvider } from '#ops/tooling/lab/sms/cloud-sms-provider.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
@@ -23,9 +23,7 @@ spec('the SMS page', { deadlineMs: 120_000 }, (it) => {
     const pages = await PagesBrowser.open({ roles: ['operations'], width: 1366, height: 1000, database });
     t.defer(() => pages.close());
     const { page, panel } = pages;
-    const origin = await panel.server.listen({ host: HOST, port: 0 });
-    t.defer(() => panel.server.close());
-    for (const name of ['reloadSettings', 'sendSmsNow', 'smsCallback'])
+    for (const name of ['reloadSettings', 'sendSmsNow'])
       panel.answers.set(name, node.business.panelMethods[name]);
     const field = (label: string) => page.getByLabel(label, { exact: true }).last();
     const click = (name: RegExp) => page.getByRole('button', { name }).last().click();
@@ -40,19 +38,15 @@ spec('the SMS page', { deadlineMs: 120_000 }, (it) => {
     await field('账号或密钥 ID').fill(CLOUD_ACCOUNT.account);
     await field('密码或密钥').fill(CLOUD_ACCOUNT.secret);
     await field('地址').fill(`http://${HOST}:${await cloud.listen(HOST, 0)}`);
-    await page.getByLabel('网关回调').pressSequentially(`${HOST},`);
+    await page.getByLabel('主动拉取回复和回执').click();
+    await page.getByLabel('上行消息队列').fill(CLOUD_QUEUES.replyQueue);
+    await page.getByLabel('状态报告队列').fill(CLOUD_QUEUES.receiptQueue);
     await field('服务商模板代码').fill('SMS_1001');
     await click(/保\s?存$/);
     await page.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
     await approvePending(panel);
     await click(/保\s?存$/);
-    await page.getByText('目前收不到回执和患者回复').waitFor();
-    await click(/生成回调地址/);
-    await click(/确\s?定/);
-    const shown = new URL(await page.getByRole('dialog').getByText('/api/sms/callback?token=').innerText());
-    cloud.callbackUrls = [origin + shown.pathname + shown.search];
-    await click(/知道了/);
-    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    await page.getByText('5 秒内在所有节点生效').waitFor();
     assert.equal((await readSmsSettings(node.admin)).abilities, ['receipts', 'replies']);
     await click(/给我发测试短信/);
     for (const [label, value] of Object.entries({

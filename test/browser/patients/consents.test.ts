@@ -150,7 +150,7 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
     const phone = await context.newPage();
     await phone.goto(new URL(link, scene.b.url).href);
     const code = await catchSms(scene.readTexts, CODE, () => phone.getByText('Send the code').tap());
-    await phone.getByLabel('Six-digit code').fill(code);
+    await phone.getByLabel('SMS code').fill(code);
     await look(phone, 'code');
     await phone.getByText('Continue').tap();
     const touch = await context.newCDPSession(phone);

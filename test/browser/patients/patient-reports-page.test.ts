@@ -80,7 +80,7 @@ spec("a patient's report in a browser", { deadlineMs: 120_000 }, (it) => {
     ]);
     await own.getByLabel('出生日期').fill('19800517');
     await click(own, '发送验证码');
-    await own.getByLabel('6 位验证码').fill(await scene.readCode(2));
+    await own.getByLabel('短信验证码').fill(await scene.readCode(2));
     await click(own, '继续');
     await inspect(own, '胸部CT', 'report-list');
     await click(own, '查看报告');

@@ -5,7 +5,7 @@
 import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { ChinesePage } from '#test/support/browser/chinese-page.js';
 import { connectHis, connectSms, seeHisFeatures } from '#test/support/browser/reference-forms.js';
-import { HOST, openReferenceScene } from '#test/support/browser/reference-scene.js';
+import { openReferenceScene } from '#test/support/browser/reference-scene.js';
 import { approvePending } from '#test/support/panel/approve-pending.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -34,7 +34,7 @@ spec('the reference hospital', { deadlineMs: 90_000 }, (it, before) => {
 
   it('connects the SMS provider', async () => {
     await scene.pages.goTo('sms');
-    scene.enterCallback(await connectSms(ui, scene.cloudUrl, [HOST], approve));
+    await connectSms(ui, scene.cloudUrl, approve);
     await scene.poll();
     assert.equal(scene.cloud.smsReceived(), []);
   });

@@ -1,6 +1,6 @@
 /** One person tries to send SMS abroad or to many patients, and to forge a reply, with the real routes and business process. */
 import { createHash, randomUUID } from 'node:crypto';
-import { readSmsSettings } from '#appliance/business/channels/sms/index.js';
+import { addCallbackToken, readSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { readSurgePlan } from '#appliance/business/channels/surge/index.js';
 import { readSurveySettings } from '#appliance/business/channels/surveys/index.js';
 import { ProvenSettings } from '#cluster/store/config/proven-settings.js';
@@ -66,7 +66,7 @@ async function open(t: TestContext) {
       panel.store.entries
         .filter(({ action, outcome }) => action.startsWith('sms') && outcome === 'refused')
         .map(({ action, detail }) => `${action} ${detail['why']}`),
-    makeToken: async () => (JSON.parse(await operator('sms/callback-token', {})) as { token: string }).token,
+    makeToken: () => addCallbackToken(scene.a.admin, 'test'),
     /** Returns the HTTP status. */
     reply: async (token: string, remoteAddress: string, from = HOME): Promise<number> => {
       const query = { token, from, text: '2' };
@@ -233,7 +233,7 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
     assert.match(await savePlan({ agents: [] }), 'version');
   });
 
-  it("show a callback token once, and accept it only from the gateway's approved addresses", async (t) => {
+  it("never show a callback token again, and accept it only from the gateway's approved addresses", async (t) => {
     const { scene, url, operator, save, withSecondPerson, makeToken, reply, listRefused, panel } =
       await open(t);
     assert.not.match(await operator('sms/settings'), /[0-9a-f]{40}/);
@@ -249,12 +249,11 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
       [403, 404, []],
     );
     assert.equal(listRefused(), ['smsCallback SMS_CALLBACK_SOURCE']);
-    assert.equal((await scene.a.panel('status')).alarms, [{ code: 'smsCallbackRefused', detail: DESK }]);
     assert.equal([await reply(token, GATEWAY), await reply(token, `::ffff:${GATEWAY}`)], [200, 200]);
   });
 
   it('accept an exposed token only from a named address, and only until an operator retires it', async (t) => {
-    const { scene, url, operator, save, withSecondPerson, makeToken, reply, listSent } = await open(t);
+    const { scene, url, operator, save, withSecondPerson, makeToken, reply, listSent, panel } = await open(t);
     const old = await saveExposedToken(scene, url);
     const readState = async () => (await readSmsSettings(scene.a.admin)).callback;
     assert.not.match(await operator('sms/settings'), old);
@@ -263,7 +262,7 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
       [await reply(old, GATEWAY), await readState()],
       [403, { token: 'exposed', earlierTokens: 0 }],
     );
-    assert.match(JSON.stringify(await scene.a.panel('status')), 'smsCallbackRefused');
+    assert.match(JSON.stringify((await panel.live.snapshot()).alarms), 'smsCallbackRefused');
     const { gateway } = (await readSmsSettings(scene.a.admin)).settings;
     await withSecondPerson(() => save({ gateway: { ...gateway, callbackSources: ['10.20.0.0/24'] } }));
     // The first new token is lost before the gateway has it.

@@ -18,7 +18,7 @@ import { CampaignScene } from '#test/support/business/campaign-scene.js';
 import { CMPP_LOGIN, CmppCentre } from '#test/support/business/cmpp-centre.js';
 import { HOUR_MS, LONG_TEXT, SmsScene } from '#test/support/business/sms-scene.js';
 import { serveHttp } from '#test/support/business/web-adapters.js';
-import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { panelWith, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import { waitFor } from '#test/support/wait.js';
@@ -100,6 +100,16 @@ let panelUrl: string;
 /** The node whose panel gets the callbacks. */
 let node: BusinessNode;
 
+async function openPanelOf(t: TestContext, chosen: BusinessNode): Promise<void> {
+  node = chosen;
+  const opened = await panelWith('sms')({
+    database: store,
+    serve: async (_service, method, params) => await chosen.business.panelMethods[method]?.(params),
+  });
+  [panel, panelUrl] = [opened, await opened.server.listen({ host: HOST, port: 0 })];
+  t.defer(() => opened.server.close());
+}
+
 function post(token: string, payload: string | object, remoteAddress = HOST) {
   return panel.server.inject({
     method: 'POST',
@@ -114,7 +124,7 @@ const sendTest = ({ a }: SmsScene, values: Record<string, string> = { text: 'x' 
 
 async function openCampaigns(t: TestContext) {
   const scene = await CampaignScene.open(t, store);
-  node = scene.site.b;
+  await openPanelOf(t, scene.site.b);
   scene.skipTo(14);
   const configure = async (change: Partial<SmsSettings>): Promise<void> => {
     const { settings, version } = await readSmsSettings(node.admin);
@@ -147,11 +157,6 @@ async function openCampaigns(t: TestContext) {
 spec('SMS providers', { deadlineMs: 60_000 }, (it, before) => {
   before({ deadlineMs: 60_000 }, async (t) => {
     store = await openTestStore(t);
-    panel = await openPanel({
-      serve: async (_service, method, params) => await node.business.panelMethods[method]?.(params),
-    });
-    panelUrl = await panel.server.listen({ host: HOST, port: 0 });
-    t.defer(() => panel.server.close());
   });
 
   for (const { gateway, accept, receipt, reply, acknowledgement } of DIALECTS)
@@ -169,7 +174,7 @@ spec('SMS providers', { deadlineMs: 60_000 }, (it, before) => {
         { ...gateway, url, callbackSources: [HOST] },
         { signature: '示范医院', templates },
       );
-      node = scene.b;
+      await openPanelOf(t, scene.b);
       const token = await addCallbackToken(node.admin, 'test');
       const test = await sendTest(scene, {}, 'visit');
       await scene.queue([UNREACHABLE]);
@@ -247,7 +252,7 @@ spec('SMS providers', { deadlineMs: 60_000 }, (it, before) => {
   it('reads a callback in GBK, and ends the tokens of a replaced provider', async (t) => {
     const common = { url: `http://${HOST}:9`, callbackSources: [HOST] };
     const scene = await SmsScene.open(t, store, { ...MAS, ...common }, { signature: '示范医院' });
-    node = scene.a;
+    await openPanelOf(t, scene.a);
     const token = await addCallbackToken(node.admin, 'test');
     await post(
       token,

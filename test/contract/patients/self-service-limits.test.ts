@@ -34,7 +34,7 @@ async function open(t: TestContext) {
   const codesOf = (number: string): string[] =>
     centre
       .smsReceived()
-      .flatMap(({ to, text }) => (to === number ? (/(?<=验证码是)\d{6}/.exec(text)?.[0] ?? []) : []));
+      .flatMap(({ to, text }) => (to === number ? (/(?<=验证码是)\d+/.exec(text)?.[0] ?? []) : []));
   const untilCode = (number: string, count: number): Promise<string> =>
     waitFor(`code ${count} arrives`, () => codesOf(number)[count - 1], { deadlineMs: 20_000 });
   const identify = async (callId: string, callerNumber: string, digits: string, number = OWNER) =>
@@ -61,6 +61,15 @@ async function open(t: TestContext) {
     };
     await say('查询我的预约');
     return say;
+  };
+
+  /** From one address, asks so many codes for each patient in the chat, and guesses each three times. */
+  const guess = async (patients: readonly number[], codes: number): Promise<void> => {
+    for (const patient of patients) {
+      const say = await openChat('198.51.100.1');
+      for (let count = 0; count < codes; count += 1)
+        for (const text of [numberOf(patient), '000001', '000002', '000003']) await say(text);
+    }
   };
 
   /** Verifies a relative, who gives their own landline, and returns a function that books a slot so many days ahead. */
@@ -93,7 +102,7 @@ async function open(t: TestContext) {
   const skip = (ms: number): void => {
     for (const { node } of [a, b]) node.clock.shiftMs += ms;
   };
-  return { his, codesOf, untilCode, identify, enter, openChat, verify, setAll, listAlarms, skip };
+  return { his, codesOf, untilCode, identify, enter, openChat, guess, verify, setAll, listAlarms, skip };
 }
 
 spec('the limits of self-service', { deadlineMs: 120_000 }, (it, before) => {
@@ -121,6 +130,48 @@ spec('the limits of self-service', { deadlineMs: 120_000 }, (it, before) => {
     assert.match(await say(await untilCode(OWNER, 1)), '出生日期');
     await identify('call', STRANGER, RIGHT);
     assert.is(await enter('call', await untilCode(OWNER, 2)), 'verified');
+  });
+
+  it("count one address's 300 wrong codes for the site, raise an alarm, and give others a longer code", async (t) => {
+    const { openChat, untilCode, codesOf, identify, enter, listAlarms, guess } = await open(t);
+    await guess(range(20), 5);
+    assert.ok((await listAlarms()).includes('codeGuessingSite '));
+    const shortCodes = range(20).flatMap((n) => codesOf(numberOf(n)).filter(({ length }) => length === 6));
+    assert.ok(shortCodes.length <= 34, 'six digits are issued only until the 100th wrong code');
+
+    const say = await openChat('203.0.113.1');
+    await say(OWNER);
+    assert.match(await untilCode(OWNER, 1), /^\d{10}$/);
+    assert.match(await say(`验证码是${await untilCode(OWNER, 1)}`), '出生日期');
+    await identify('call', STRANGER, RIGHT);
+    const code = await untilCode(OWNER, 2);
+    assert.equal(
+      [await enter('call', code.slice(0, 6)), await enter('call', code)],
+      ['incomplete', 'verified'],
+    );
+  });
+
+  it('end the short codes that were collected beforehand, in every channel, and send their owners new ones', async (t) => {
+    const { openChat, untilCode, identify, enter, listAlarms } = await open(t);
+    const ask = async (index: number) => {
+      const say = await openChat(`203.0.113.${index}`);
+      await say(OWNER);
+      return say;
+    };
+    for (const count of [1, 2]) await ask(count).then(() => untilCode(OWNER, count));
+    const owner = await ask(3);
+    const chatCode = await untilCode(OWNER, 3);
+    await identify('owner', STRANGER, RIGHT);
+    const callCode = await untilCode(OWNER, 4);
+    for (const n of range(67)) await identify(`call ${n}`, String(13_500_000_000 + n), WRONG, numberOf(n));
+    for (const n of range(67))
+      for (const code of ['000001', '000002', '000003']) await enter(`call ${n}`, code);
+    assert.ok((await listAlarms()).includes('codeGuessingSite '));
+    assert.is(await enter('owner', callCode), 'notVerified');
+    assert.match(await owner(chatCode), '重新获取');
+    // The phone has had its three SMS of the hour.
+    await owner(OWNER);
+    assert.match(await owner(await untilCode(OWNER, 5)), '出生日期');
   });
 
   it("answer alike for a patient's number and an unknown one", async (t) => {

@@ -180,7 +180,7 @@ const ENCRYPTED: Readonly<Record<string, Probe>> = {
       const id = smsIdOf('own');
       const sealed = dataKey.encrypt('code_requests.sealed', JSON.stringify({ id, phone: '1' }));
       await insert('code_requests', { id, code_id: 'sent', sealed });
-      return isFound(new CodeBudgets(context).findAccepted('own', ''));
+      return isFound(new CodeBudgets(context).findAccepted('own'));
     },
   },
   config_versions: {

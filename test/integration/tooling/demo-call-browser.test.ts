@@ -86,7 +86,7 @@ spec('demo call', { deadlineMs: 180_000 }, (it, before) => {
     await click('The first one');
     await hears('Enter the phone number');
     await press(`#${demoPatient(0).birthDate}`);
-    await hears('six-digit code');
+    await hears('Enter the code in it');
     await press(/\d{6}/.exec(await page.locator('.sms').innerText())![0]);
     await hears('Go ahead press 2');
     await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/demo-booking.png` });

@@ -1,7 +1,12 @@
 /** The forms with which the reference hospital connects its HIS and SMS provider (docs/administrator/connect-his.md). */
 import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import type { referenceInterfaces } from '#ops/tooling/lab/his/reference/interfaces.js';
-import { CLOUD_ACCOUNT, CLOUD_SIGNATURE, CLOUD_TEMPLATES } from '#ops/tooling/lab/sms/cloud-account.js';
+import {
+  CLOUD_ACCOUNT,
+  CLOUD_QUEUES,
+  CLOUD_SIGNATURE,
+  CLOUD_TEMPLATES,
+} from '#ops/tooling/lab/sms/cloud-account.js';
 import { writeProfile } from '#web-admin/features/patients/his/model/profile.js';
 import type { ChinesePage } from './chinese-page.js';
 
@@ -81,16 +86,8 @@ export async function seeHisFeatures(ui: ChinesePage): Promise<void> {
     await ui.row(new RegExp(`${feature}.*由 HIS .*支持`)).waitFor();
 }
 
-/**
- * Starts on the SMS page, and returns the callback URL.
- * @param sources The addresses from which callbacks arrive.
- */
-export async function connectSms(
-  ui: ChinesePage,
-  url: string,
-  sources: readonly string[],
-  approve: Approve,
-): Promise<string> {
+/** Starts on the SMS page. Replies and receipts are fetched. */
+export async function connectSms(ui: ChinesePage, url: string, approve: Approve): Promise<void> {
   const { page } = ui;
   await ui.openTab('设置');
   await ui.field('启用').click();
@@ -101,7 +98,9 @@ export async function connectSms(
     密码或密钥: CLOUD_ACCOUNT.secret,
     地址: url,
   });
-  await page.getByLabel('网关回调').pressSequentially(`${sources.join()},`);
+  await page.getByLabel('主动拉取回复和回执').click();
+  await page.getByLabel('上行消息队列').fill(CLOUD_QUEUES.replyQueue);
+  await page.getByLabel('状态报告队列').fill(CLOUD_QUEUES.receiptQueue);
   for (const { id, name, text, providerId } of CLOUD_TEMPLATES.filter((one) => TEMPLATES.includes(one.id))) {
     const rows = page.getByLabel('服务商模板代码');
     const count = await rows.count();
@@ -111,9 +110,4 @@ export async function connectSms(
   }
   await ui.saveWithApproval('/sms/settings', approve);
   await ui.see('5 秒内在所有节点生效');
-  await ui.click('生成回调地址');
-  await ui.click('确定');
-  const shown = await page.getByRole('dialog').getByText('/api/sms/callback?token=').innerText();
-  await ui.click('知道了');
-  return shown;
 }

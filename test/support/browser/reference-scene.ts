@@ -26,7 +26,7 @@ import { startRqlited } from '../store/rqlited-group.js';
 import { notYet, waitFor } from '../wait.js';
 import { PagesBrowser } from './pages-browser.js';
 
-export const HOST = '127.0.0.1';
+const HOST = '127.0.0.1';
 const POLL_MS = 21_000;
 const WAIT = { deadlineMs: 40_000, intervalMs: 200 };
 const BOOK = `INSERT INTO appointment (patient, session, position)
@@ -71,7 +71,6 @@ export async function openReferenceScene(t: TestContext) {
   t.defer(() => pages.close());
   const { page, panel } = pages;
   control = panel.answers;
-  const origin = await panel.server.listen({ host: HOST, port: 0 });
   const showCall = await connectDeskPanel(panel, nodes[0]!);
   panel.answers.set('routing', { config: routing, version: 1, refused: null });
   const directory = panel.answers.get('directory') as { readonly agents: readonly object[] };
@@ -121,9 +120,6 @@ export async function openReferenceScene(t: TestContext) {
     listUnsent: () => settle().then(listUnsettled),
     shoot: (name: string) =>
       page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/reference-${name}.png` }),
-    enterCallback(shown: string): void {
-      cloud.callbackUrls = [shown.replace(new URL(shown).origin, origin)];
-    },
     async workAs(role: string, route: string): Promise<void> {
       await pages.changeUser([role], ['reception']);
       const account = panel.identity.options.cache.accounts.find(({ roles }) =>

@@ -63,6 +63,7 @@ export async function resetStore(store: StorePort): Promise<void> {
     'emergencies',
     'call_patients',
     'code_requests',
+    'code_guesses',
     'report_links',
     'phone_bookings',
     'desk_identity_checks',

@@ -2,7 +2,7 @@
 import { LAB_LINE, LINE_CARRIER } from '#ops/tooling/lab/box-plan.js';
 import { imsTrunk } from '#ops/tooling/lab/reference-carrier.js';
 import { connectHis, connectSms, seeHisFeatures } from '../browser/reference-forms.js';
-import { CARRIER_ADDRESS, ROUTER_ADDRESS } from '../containers/container-site.js';
+import { CARRIER_ADDRESS } from '../containers/container-site.js';
 import { MachineConsole } from '../containers/machine-console.js';
 import { ANSWERS, DR_NODE, PARTNER } from '../containers/operator.js';
 import { S3_KEYS, SeaweedFs } from '../interop/seaweedfs.js';
@@ -219,14 +219,9 @@ export const steps: Steps = {
     await manager.see('已保存，立即生效');
   },
 
-  'connects the SMS provider': async ({ suite, site, operator, manager, cloud, cloudUrl }) => {
+  'connects the SMS provider': async ({ operator, manager, cloudUrl }) => {
     await operator.open('sms');
-    const shown = await connectSms(operator, cloudUrl, [ROUTER_ADDRESS, DR_NODE.gateway!], manager.approve);
-    const { pathname, search } = new URL(shown);
-    for (const { serviceAddress = '' } of [ANSWERS, PARTNER, DR_NODE]) {
-      const port = await site.forward(suite, `${serviceAddress}:8443`);
-      cloud.callbackUrls = [...cloud.callbackUrls, `https://127.0.0.1:${port}${pathname}${search}`];
-    }
+    await connectSms(operator, cloudUrl, manager.approve);
   },
 
   'sets the backup target': async ({ suite, site, operator, manager }) => {

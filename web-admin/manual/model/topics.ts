@@ -131,7 +131,7 @@ const ALARMS: Readonly<Record<string, Guide>> = {
   'business.his': ['administrator/his-interfaces', 'health', '运行状态'],
   'business.model': ['administrator/models'],
   'business.publicListener': ['administrator/web-chat'],
-  'business.sms business.campaignSms': ['administrator/sms', 'when-something-fails', '故障时'],
+  'business.sms business.campaignSms smsCallback': ['administrator/sms', 'when-something-fails', '故障时'],
   'business.surge': ['administrator/surge'],
   'business.survey': ['administrator/survey-service', 'operate', '运维'],
   'calls.callbacks': ['administrator/call-handling', 'callbacks', '回拨'],

@@ -2,13 +2,13 @@
  * The chat's identity check. It needs the registered number, the code that is sent to it, and the date of birth, which also
  * tells apart the relatives who share a number.
  */
-import { randomInt, randomUUID } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import type { Clock } from '#cluster/base/clock.js';
 import { networkOf } from '#cluster/base/rate-limit.js';
 import { plainText } from '#cluster/base/written-text.js';
 import type { Conversation, ConversationLanguage } from '#cluster/contracts/conversations.js';
 import type { ChatSettings } from '#cluster/schema/chat.js';
-import { CODE_VALID_MS, type CodeRequest } from '../../base/sms-port.js';
+import { CODE_VALID_MS, drawCode, type CodeRequest } from '../../base/sms-port.js';
 import type { SelfService } from '../../patients/access/self-service.js';
 import type { OneTimeCodes } from '../sms/one-time-codes.js';
 import { countNumerals, findBirthDate, maskNumbers, withArabicDigits } from './birth-date.js';
@@ -18,6 +18,7 @@ interface CodeStep {
   readonly step: 'code';
   readonly phone: string;
   readonly key: string;
+  /** Only release 1.3 reads it, when it continues the chat during an upgrade. */
   readonly code: string;
   readonly expiresWallMs: number;
   readonly attemptsLeft: number;
@@ -66,7 +67,7 @@ const MASK = '••••••';
 const NOT_IDENTIFIED = { outcome: 'notIdentified' } as const;
 /** Any words may surround a proof. A short date, as in 改到1月5日, is none. */
 const LONG_NUMBER = /\+?\d(?:[\s.,、。/年月-]{0,3}\d){5,}/;
-const CODE = /(?<!\d)\d{6}(?!\d)/;
+const CODE = /(?<!\d)\d{6}(?:\d{4})?(?!\d)/;
 const MOBILE = /(?<![\d+])1\d{10}(?!\d)/;
 
 /** Returns the number or the date of a message that answers the check, in half-width form. */
@@ -130,9 +131,10 @@ export class ChatIdentity {
     if (phone === conversation.phone || phone === provenPhone)
       return { outcome: 'ask', next: { step: 'birthDate', phone }, text: 'askBirthDate' };
     const key = `chat code ${randomUUID()}`;
-    if (!(await this.#parts.codes.admit({ key, channel: 'chat', source: networkOf(client), number: phone })))
-      return { outcome: 'ask', next: { step: 'phone' }, text: 'tooManyCodes' };
-    const code = String(randomInt(1_000_000)).padStart(6, '0');
+    const source = networkOf(client);
+    const length = await this.#parts.codes.admit({ key, channel: 'chat', source, number: phone });
+    if (length === undefined) return { outcome: 'ask', next: { step: 'phone' }, text: 'tooManyCodes' };
+    const code = drawCode(length);
     const expiresWallMs = this.#parts.clock.wallMs() + CODE_VALID_MS;
     return {
       outcome: 'ask',
@@ -149,13 +151,15 @@ export class ChatIdentity {
   }
 
   async #takeCode(identity: CodeStep, { digits }: Proof): Promise<IdentityProgress> {
-    const { phone, key, code, attemptsLeft } = identity;
+    const { phone, key, attemptsLeft } = identity;
     const isValid = this.#parts.clock.wallMs() <= identity.expiresWallMs;
-    if (isValid && (await this.#parts.codes.accepts(key, code, digits.replaceAll(/\s/g, '')))) {
+    const verdict = isValid ? await this.#parts.codes.check(key, digits.replaceAll(/\s/g, '')) : 'ended';
+    if (verdict === 'right') {
       await this.#parts.codes.markUsed(key);
       return { outcome: 'ask', next: { step: 'birthDate', phone }, text: 'askBirthDate' };
     }
-    if (!isValid || attemptsLeft <= 1) return { outcome: 'ask', next: { step: 'phone' }, text: 'codeOver' };
+    if (verdict === 'ended' || attemptsLeft <= 1)
+      return { outcome: 'ask', next: { step: 'phone' }, text: 'codeOver' };
     return { outcome: 'ask', next: { ...identity, attemptsLeft: attemptsLeft - 1 }, text: 'wrongCode' };
   }
 

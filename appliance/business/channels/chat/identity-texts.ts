@@ -6,7 +6,7 @@ const en = {
     "To protect the patient's privacy, please enter the mobile number that is registered with the hospital.",
   badPhone: 'That is not a whole mobile number. Please enter it again.',
   askCode:
-    'If this number is registered, it will receive a 6-digit code by SMS. Enter the code within 5 minutes. If no new SMS arrives, enter the last chat code that you received.',
+    'If this number is registered, it will receive a code by SMS. Enter the code within 5 minutes. If no new SMS arrives, enter the last chat code that you received.',
   tooManyCodes:
     'Too many codes have been requested. Please switch to another network, such as mobile data, and enter the number again, or ask for an agent.',
   wrongCode: 'That code is wrong. Please enter it again.',
@@ -22,7 +22,7 @@ const zh: typeof en = {
   askPhone: '为保护隐私，请输入就诊人在本院登记的手机号。',
   badPhone: '手机号不完整或有误，请重新输入。',
   askCode:
-    '如果该号码已在本院登记，将收到 6 位短信验证码，请在 5 分钟内输入。如未收到新短信，请输入最近收到的在线咨询验证码。',
+    '如果该号码已在本院登记，将收到短信验证码，请在 5 分钟内输入。如未收到新短信，请输入最近收到的在线咨询验证码。',
   tooManyCodes: '验证码请求过多。请切换网络（如改用手机流量）后重新输入手机号，或转人工服务。',
   wrongCode: '验证码不正确，请重新输入。',
   codeOver: '验证码已过期或已输错三次，请再次输入手机号以重新获取。',

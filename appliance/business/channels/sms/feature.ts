@@ -8,7 +8,7 @@ import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { isMobileNumber, RECIPIENTS_PER_USER } from '#cluster/rules/sms/model/sms-text.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
 import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
-import { SMS_CONTRACT, type SmsContract, type SmsStatus } from '#cluster/contracts/sms.js';
+import { SMS_CONTRACT, type CallbackUse, type SmsContract, type SmsStatus } from '#cluster/contracts/sms.js';
 import type { Patient } from '#cluster/contracts/patient.js';
 import { IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
@@ -34,10 +34,11 @@ import { isFreeText } from './model/free-text.js';
 import { draftSms, type SmsContent, type SmsDraft } from './model/sms-draft.js';
 import { PROTOCOLS } from './providers/index.js';
 import { makeReportLink } from './report-link.js';
-import { SmsCallbacks } from './sms-callbacks.js';
+import { assertAccepted, decideCallback } from './sms-callbacks.js';
+import { SmsFetcher } from './sms-fetcher.js';
 import { SmsInbox } from './sms-inbox.js';
 import { SmsOutbox, type Backlog, type OutgoingSms } from './sms-outbox.js';
-import { applyReceipts, hasDueReceipts, readNextReceiptWallMs } from './sms-receipts.js';
+import { applyReceipts, hasDueReceipts, haveReceiptsStopped, readNextReceiptWallMs } from './sms-receipts.js';
 import { idOf, smsIdOf } from './sms-rows.js';
 import { isReachable, SmsSender, type Link } from './sms-sender.js';
 import type { CopyOf } from '../../base/settings.js';
@@ -58,12 +59,15 @@ export class SmsFeature implements Feature {
   readonly #sender: SmsSender;
   readonly #connector: JobRunner;
   readonly #matcher: JobRunner;
-  readonly #callbacks: SmsCallbacks;
+  readonly #fetchers: readonly SmsFetcher[];
   readonly #inTurn = createSerialQueue();
   /** When each number last got a test from this node. A test must work without the store. */
   readonly #tested = new Map<string, number>();
   #backlog: Backlog = { waiting: 0, oldestWallMs: null, hasDue: false, hasExpired: false, dueWallMs: IDLE };
   #lastWorkedMs: number;
+  /** Tells an operator which address to name, and whether the gateway has its new token. */
+  #lastCallback: CallbackUse | undefined;
+  #haveReceiptsStopped = false;
   #isStopped = false;
 
   constructor(context: FeatureContext, check: SendCheck) {
@@ -71,9 +75,13 @@ export class SmsFeature implements Feature {
     this.#settings = smsSettings.follow(context);
     this.#numberPlan = new NumberPlanSource(context.store);
     this.#outbox = new SmsOutbox(context);
-    this.#callbacks = new SmsCallbacks(context.clock);
     this.#inbox = new SmsInbox(context, (written) => this.#findNumber(written) ?? written);
     this.#sender = new SmsSender(context, this.#outbox, this.#inbox, check);
+    const findServedLink = () => (context.isServing() && !this.#isStopped ? this.#findLink() : undefined);
+    // Each has its own job, so that the receipts of a broadcast delay no reply.
+    this.#fetchers = (['replies', 'receipts'] as const).map(
+      (name) => new SmsFetcher(context, name, this.#inbox, findServedLink),
+    );
     this.#matcher = new JobRunner(context, {
       name: 'apply-sms-receipts',
       run: async () => {
@@ -88,7 +96,8 @@ export class SmsFeature implements Feature {
     this.#connector = new JobRunner(context, {
       name: 'connect-to-sms-gateway',
       run: async () => {
-        await this.#sender.use(context.isServing() && !this.#isStopped ? this.#findLink() : undefined);
+        for (const fetcher of this.#fetchers) fetcher.wake();
+        await this.#sender.use(findServedLink());
         if (this.#backlog.hasDue) this.#sender.wake();
       },
     });
@@ -117,7 +126,7 @@ export class SmsFeature implements Feature {
   get status(): SmsStatus {
     const { problem } = this.#sender;
     const { waiting, oldestWallMs } = this.#backlog;
-    const lastCallback = this.#callbacks.lastUse;
+    const lastCallback = this.#lastCallback;
     const { unreadable } = this.#inbox;
     const rest = {
       problem: problem ?? null,
@@ -139,9 +148,11 @@ export class SmsFeature implements Feature {
   get alarms(): BusinessStatus['alarms'] {
     const { health, problem } = this.status;
     const isLasting = this.#context.clock.monotonicMs() - this.#lastWorkedMs >= DOWN_ALARM_MS;
-    const refused = this.#callbacks.listAlarms(this.#settings.active);
-    if (health !== 'down' || !isLasting) return refused;
-    return [{ code: 'smsGatewayDown', detail: problem ?? '' }, ...refused];
+    return [
+      ...(health === 'down' && isLasting ? [{ code: 'smsGatewayDown', detail: problem ?? '' }] : []),
+      ...(this.#haveReceiptsStopped ? [{ code: 'smsNoReceipts', detail: '' }] : []),
+      ...this.#fetchers.flatMap(({ alarms }) => alarms),
+    ];
   }
 
   get panel(): Handlers<SmsContract> {
@@ -282,6 +293,7 @@ export class SmsFeature implements Feature {
   async stop(): Promise<void> {
     this.#isStopped = true;
     await this.#connector.run();
+    await Promise.all(this.#fetchers.map((fetcher) => fetcher.stop()));
     await Promise.all([this.#connector.stop(), this.#sender.stop(), this.#matcher.stop()]);
   }
 
@@ -291,6 +303,11 @@ export class SmsFeature implements Feature {
     await this.#numberPlan.load();
     this.#backlog = await this.#outbox.readBacklog();
     void this.#connector.run();
+    // A mistyped URL or a broken proxy loses replies too, and shows in no request. A plain HTTP gateway may send no receipts.
+    const { isEnabled, gateway } = this.#settings.active.settings;
+    const expectsReceipts =
+      isEnabled && usesCallbacks(gateway.kind) && gateway.kind !== 'http' && this.can('receipts');
+    this.#haveReceiptsStopped = expectsReceipts && (await haveReceiptsStopped(this.#context));
     if (this.#backlog.hasExpired && this.#context.isServing()) await this.#outbox.expire();
     return this.#backlog.dueWallMs;
   }
@@ -383,10 +400,14 @@ export class SmsFeature implements Feature {
 
   async #storeCallback({ token, source, body }: ParamsOf<SmsContract['smsCallback']>) {
     const { active } = this.#settings;
-    this.#callbacks.admit(active, token, source);
+    const wallMs = nowOf(this.#context.clock);
+    // The panel has checked it too, but its copy of the settings may still have a token that was just retired.
+    const verdict = decideCallback(active, { token, source }, wallMs);
+    assertAccepted(verdict, source);
+    this.#lastCallback = { source, wallMs, hasEarlierToken: verdict === 'earlier' };
     const provider = await PROTOCOLS[active.settings.gateway.kind]();
     if (!('readEvent' in provider)) throw businessErrors.SMS_NOT_FOUND();
-    const events = body === undefined ? [] : readCallback(provider, body);
+    const events = readCallback(provider, body);
     for (const batch of batchesOf(events, QUEUED_AT_ONCE_MAX))
       await Promise.all(batch.map((event) => storeEvent(this.#inbox, event)));
     // After an error the provider repeats the whole callback, so one with a readable entry is acknowledged.

@@ -4,12 +4,20 @@ import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { normaliseTypedNumber } from '#cluster/base/written-text.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
+import { CODE_DIGITS } from '#cluster/rules/sms/model/sms-text.js';
 import type { Feature, FeatureContext } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import { sendCodeInBackground } from '../../base/send-code-in-background.js';
-import { CODE_VALID_MS, type CodeClaim, type CodeRequest, type CodesPort } from '../../base/sms-port.js';
+import {
+  CODE_VALID_MS,
+  type CodeClaim,
+  type CodeRequest,
+  type CodesPort,
+  type CodeVerdict,
+} from '../../base/sms-port.js';
 import { CodeBudgets } from './code-budgets.js';
 import type { SmsFeature } from './feature.js';
+import { LONG_CODE_TEMPLATE } from './model/abilities.js';
 import { draftSms } from './model/sms-draft.js';
 import { HAS_NO_BUDGET, smsIdOf } from './sms-rows.js';
 
@@ -65,9 +73,17 @@ export class OneTimeCodes implements CodesPort, Feature {
     sendCodeInBackground(this.#context, () => this.#send(request));
   }
 
-  /** Charges the requester. Only an admitted request gets a code from `send` or `deliver`. */
-  admit(claim: CodeClaim): Promise<boolean> {
-    return this.#budgets.admit(claim);
+  /**
+   * Charges the requester. Only an admitted request gets a code from `send` or `deliver`.
+   * @returns The length that its code must have, or undefined if it is refused.
+   */
+  async admit(claim: CodeClaim): Promise<number | undefined> {
+    return this.#ifSendable(await this.#budgets.admit(claim));
+  }
+
+  /** Returns the length of a code for `queue`, or undefined if none can be sent. */
+  async findDigits(): Promise<number | undefined> {
+    return this.#ifSendable(await this.#budgets.readDigits());
   }
 
   /**
@@ -80,11 +96,27 @@ export class OneTimeCodes implements CodesPort, Feature {
     return id !== undefined && ['waiting', ...SENT_STATES].includes(await this.#readState(id));
   }
 
-  /** A code that was not sent must not be accepted, or the limits would not restrict guessing. */
-  async accepts(key: string, ownCode: string, entered: string): Promise<boolean> {
-    const accepted = await this.#budgets.findAccepted(key, ownCode);
-    // The store is read for every guess, so that a right one takes no longer than a wrong one.
-    return SENT_STATES.includes(await this.#readState(accepted?.id ?? '')) && entered === accepted?.code;
+  /**
+   * Checks a code that was entered in an admitted request. Safe to repeat.
+   * @param deriveCode For a code that is derived from the data key, which must end when that key is replaced.
+   */
+  async check(key: string, entered: string, deriveCode?: (digits: number) => string): Promise<CodeVerdict> {
+    const digits = await this.#budgets.findRequestDigits(key);
+    if (digits === undefined) return 'wrong';
+    if (entered.length >= CODE_DIGITS.short && entered.length < digits) return 'incomplete';
+    if (!(await this.admitGuess(key, entered))) return 'ended';
+    const accepted = await this.#budgets.findAccepted(key);
+    // A code that was not sent must not be accepted, or the limits of a phone would not restrict guessing. The store is read
+    // for every guess, so that a right one takes no longer than a wrong one.
+    const isSent = SENT_STATES.includes(await this.#readState(accepted?.id ?? ''));
+    const derived = deriveCode?.(digits);
+    const code = accepted?.id === smsIdOf(key) ? (derived ?? accepted.code) : accepted?.code;
+    return isSent && entered === code ? 'right' : 'wrong';
+  }
+
+  /** A feature that keeps its own codes must call this before it compares one, and `markUsed` if it was right. */
+  admitGuess(key: string, entered: string): Promise<boolean> {
+    return this.#budgets.admitGuess(key, entered);
   }
 
   markUsed(key: string): Promise<void> {
@@ -98,6 +130,10 @@ export class OneTimeCodes implements CodesPort, Feature {
   queue(request: CodeRequest): Promise<boolean> {
     // One at a time, so that parallel requests cannot pass the limits together.
     return this.#inTurn(() => this.#queue(request));
+  }
+
+  #ifSendable(digits: number | undefined): number | undefined {
+    return digits === CODE_DIGITS.long && !this.#sms.can('longCodes') ? undefined : digits;
   }
 
   async #readState(id: string): Promise<string> {
@@ -137,7 +173,9 @@ export class OneTimeCodes implements CodesPort, Feature {
   }
 
   async #queueSms({ key, phone, code, text, templateId }: CodeRequest): Promise<void> {
-    const draft = draftSms(phone, { code, text: text.replace('{code}', code) }, templateId);
+    const isLong = code.length === CODE_DIGITS.long && this.#sms.getTemplate(LONG_CODE_TEMPLATE) !== '';
+    const values = { code, text: text.replace('{code}', code) };
+    const draft = draftSms(phone, values, isLong ? LONG_CODE_TEMPLATE : templateId);
     await this.#sms.queue({ purpose: 'code', validMs: CODE_VALID_MS, messages: [{ key, ...draft }] });
   }
 }

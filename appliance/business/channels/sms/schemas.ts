@@ -31,9 +31,11 @@ export interface SmsSettingsView {
   readonly hasSecret: boolean;
   readonly hasPortalKey?: boolean;
   readonly callback: {
-    /** The newest callback token. It is `exposed` if every operator could once read it. */
+    /** The newest callback token. It is `exposed` if one person has seen all of it. */
     readonly token: 'none' | 'exposed' | 'secret';
     /** The replaced tokens that are still accepted. */
     readonly earlierTokens: number;
+    /** Set until the token's approver, who may be the reader, has taken its second half. */
+    readonly secondHalf?: 'yours' | 'waiting';
   };
 }

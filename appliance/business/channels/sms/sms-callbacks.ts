@@ -1,44 +1,43 @@
-/** Authenticates the callbacks of a provider by their token and their source address (ADR 100). */
+/** Authenticates a provider's callback. Behind a proxy every stranger has the gateway's address, so the token comes first (ADR 150). Pure. */
 import { timingSafeEqual } from 'node:crypto';
-import { nowOf, type Clock } from '#cluster/base/clock.js';
-import { HOUR_MS } from '#cluster/base/durations.js';
-import type { BusinessStatus } from '#cluster/contracts/business.js';
-import type { CallbackUse } from '#cluster/contracts/sms.js';
 import { createSourceList } from '../../base/source-list.js';
 import { businessErrors } from '../../errors.js';
-import { usesCallbacks } from './model/providers.js';
+import { takesCallbacks } from './model/providers.js';
 import { idOf } from './sms-rows.js';
-import { listTokens, type ActiveSettings } from './sms-settings.js';
+import { listTokens, startOf, type ActiveSettings } from './sms-settings.js';
 
-export class SmsCallbacks {
-  readonly #clock: Clock;
-  #refused: { readonly source: string; readonly wallMs: number } | undefined;
-  /** Tells an operator which address to name, and whether the gateway has its new token. */
-  lastUse: CallbackUse | undefined;
+/**
+ * - `current`, `earlier`: it is accepted, with the newest token or with one that is still to be retired.
+ * - `wrongSource`: a valid token from another address.
+ * - `wrongToken`: it starts like a valid or recently retired token, so the sender has been given one.
+ * - `stranger`: nothing shows that it is the provider's.
+ */
+export type CallbackVerdict = 'current' | 'earlier' | 'wrongSource' | 'wrongToken' | 'stranger';
 
-  constructor(clock: Clock) {
-    this.#clock = clock;
+function indexOfSecret(secrets: readonly string[], given: string): number {
+  const digest = Buffer.from(idOf(given));
+  return secrets.findIndex((one) => timingSafeEqual(digest, Buffer.from(idOf(one))));
+}
+
+export function decideCallback(
+  active: ActiveSettings,
+  { token, source }: { readonly token: string; readonly source: string },
+  nowWallMs: number,
+): CallbackVerdict {
+  const { gateway } = active.settings;
+  const tokens = listTokens(active);
+  const index = takesCallbacks(gateway) ? indexOfSecret(tokens, token) : -1;
+  if (index < 0) {
+    const retired = (active.retiredTokens ?? []).filter(({ untilWallMs }) => nowWallMs < untilWallMs);
+    const starts = [...tokens.map(startOf), ...retired.map(({ start }) => start)];
+    return indexOfSecret(starts, startOf(token)) < 0 ? 'stranger' : 'wrongToken';
   }
+  if (!createSourceList(gateway.callbackSources ?? []).check(source)) return 'wrongSource';
+  return index === 0 ? 'current' : 'earlier';
+}
 
-  /** A refused reply may be an emergency from a gateway that has moved. The alarm ends once its address is named. */
-  listAlarms({ settings }: ActiveSettings): BusinessStatus['alarms'] {
-    const refused = this.#refused;
-    if (refused === undefined || nowOf(this.#clock) - refused.wallMs > HOUR_MS) return [];
-    const isNamed = createSourceList(settings.gateway.callbackSources ?? []).check(refused.source);
-    return isNamed ? [] : [{ code: 'smsCallbackRefused', detail: refused.source }];
-  }
-
-  /** @throws SMS_NOT_FOUND for a wrong token, SMS_CALLBACK_SOURCE for a right one from another address. */
-  admit(active: ActiveSettings, token: string, address: string): void {
-    const { kind, callbackSources = [] } = active.settings.gateway;
-    const given = Buffer.from(idOf(token));
-    const index = listTokens(active).findIndex((one) => timingSafeEqual(given, Buffer.from(idOf(one))));
-    if (index < 0 || !usesCallbacks(kind)) throw businessErrors.SMS_NOT_FOUND();
-    const [source, wallMs] = [address.replace(/^::ffff:/, ''), nowOf(this.#clock)];
-    if (!createSourceList(callbackSources).check(source)) {
-      this.#refused = { source, wallMs };
-      throw businessErrors.SMS_CALLBACK_SOURCE({ source });
-    }
-    this.lastUse = { source, wallMs, hasEarlierToken: index > 0 };
-  }
+/** @throws SMS_CALLBACK_SOURCE, or SMS_NOT_FOUND for any token that is not valid. */
+export function assertAccepted(verdict: CallbackVerdict, source: string): void {
+  if (verdict === 'wrongSource') throw businessErrors.SMS_CALLBACK_SOURCE({ source });
+  if (verdict === 'wrongToken' || verdict === 'stranger') throw businessErrors.SMS_NOT_FOUND();
 }

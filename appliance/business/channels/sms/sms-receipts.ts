@@ -52,6 +52,18 @@ const REMOVE = "DELETE FROM sms_unmatched_receipts WHERE id IN (SELECT value ->>
 const POSTPONE = `UPDATE sms_unmatched_receipts SET due_wall_ms = ? + MAX(200, ? - wall_ms)
   WHERE id IN ${LISTED}`;
 
+const SILENT_MESSAGES = 20;
+const SILENT_MS = 900_000;
+const IS_SILENT = `SELECT COUNT(*) = ?2 AND COUNT(status) = 0
+    AND NOT EXISTS (SELECT 1 FROM sms_submissions WHERE wall_ms >= ?1 AND status IS NOT NULL) AS is_silent
+  FROM (SELECT status FROM sms_submissions WHERE wall_ms < ?1 ORDER BY wall_ms DESC LIMIT ?2)`;
+
+/** Whether no receipt has come for the last 20 messages that are a quarter of an hour old, or for any later one. */
+export async function haveReceiptsStopped({ store, clock }: FeatureContext): Promise<boolean> {
+  const [row] = await store.readReplica([IS_SILENT, nowOf(clock) - SILENT_MS, SILENT_MESSAGES]);
+  return row?.is_silent === 1;
+}
+
 export function planReceipts(receipts: readonly Receipt[], nowWallMs: number): readonly Statement[] {
   const rows = receipts.map((one) => ({ ...one, id: randomUUID(), gatewayId: normaliseId(one.gatewayId) }));
   return rows.length === 0 ? [] : [[ADD, nowWallMs, JSON.stringify(rows)]];

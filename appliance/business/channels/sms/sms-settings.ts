@@ -1,6 +1,8 @@
 /** Keeps the SMS settings, which are versioned and encrypted in the store. The route obtains a second person's approval. */
 import { randomBytes } from 'node:crypto';
 import { isCertificate } from '#cluster/base/ca-file.js';
+import { nowOf } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { listVariables, RECIPIENTS_PER_USER } from '#cluster/rules/sms/model/sms-text.js';
 import { configHints } from '#cluster/schema/hints.js';
@@ -16,20 +18,37 @@ import {
   CHANGE_TEMPLATE,
   CODE_TEMPLATE,
   listAbilities,
+  LONG_CODE_TEMPLATE,
   TEXT_TEMPLATE,
   type SmsAbility,
 } from './model/abilities.js';
 import { smsHints } from './model/hints.js';
-import { PROVIDERS, usesCallbacks } from './model/providers.js';
+import { isFetching, PROVIDERS, takesCallbacks, usesCallbacks } from './model/providers.js';
+
+interface TokenPeople {
+  readonly requesterId: string;
+  readonly approverId: string;
+}
 
 export interface ActiveSettings extends Versioned<SmsSettings> {
   /** A token that every operator could once read, or empty. It is accepted until it is retired. */
   readonly callbackToken?: string;
   /** The later tokens, newest first. */
   readonly callbackTokens?: readonly string[];
+  /** Names a token of which two people were each shown half. One person has seen all of any other. */
+  readonly splitToken?: { readonly start: string; readonly waitsFor?: TokenPeople | undefined };
+  /** A callback with one of these comes from a provider that lacks the new token, so its refusal raises an alarm. */
+  readonly retiredTokens?: readonly { readonly start: string; readonly untilWallMs: number }[];
   /** The hospital's country code at the first save. One operator can change that of the number plan. */
   readonly homeCode?: string | undefined;
 }
+
+const HALF_LENGTH = 24;
+/** After that, someone who kept a retired token can no longer raise the alarm with it. */
+const RETIRED_KNOWN_MS = 7 * DAY_MS;
+
+/** Returns enough of a token to recognise it by. */
+export const startOf = (token: string): string => token.slice(0, 16);
 
 /** Returns the callback tokens that are accepted, newest first. */
 export function listTokens({
@@ -37,6 +56,24 @@ export function listTokens({
   callbackTokens = [],
 }: Omit<ActiveSettings, 'version'>): readonly string[] {
   return [...callbackTokens, callbackToken].filter((token) => token !== '');
+}
+
+/** Ends every callback token but those in `kept`. */
+function withOnlyTokens(saved: ActiveSettings, kept: readonly string[], nowWallMs: number): ActiveSettings {
+  const retiredTokens = [
+    ...(saved.retiredTokens ?? []).filter(({ untilWallMs }) => untilWallMs > nowWallMs),
+    ...listTokens(saved)
+      .filter((token) => !kept.includes(token))
+      .map((token) => ({ start: startOf(token), untilWallMs: nowWallMs + RETIRED_KNOWN_MS })),
+  ];
+  return { ...saved, callbackToken: '', callbackTokens: kept, retiredTokens };
+}
+
+/** Returns the newest token and its people, if it was split between two. */
+function findSplit(active: ActiveSettings) {
+  const [token] = listTokens(active);
+  const { splitToken } = active;
+  return token !== undefined && startOf(token) === splitToken?.start ? { token, ...splitToken } : undefined;
 }
 
 export function abilitiesOf(active: ActiveSettings): readonly SmsAbility[] {
@@ -86,9 +123,12 @@ function addressOf({ kind, host, port, url }: SmsGatewaySettings): string {
   return [kind, host, port, originOf(url)].join(' ');
 }
 
-/** Another account or secret at the same provider is another reader, and a request can name another recipient. */
+/**
+ * Another account or secret at the same provider is another reader, and a request can name another recipient. With the
+ * success text, test messages could spell out a token or a secret that the gateway repeats in its response.
+ */
 function receiverOf({ gateway, reportPortal }: SmsSettings): Receiver {
-  const { hasCountryCode, successText, isOneWay, callbackSources, ...receiver } = gateway;
+  const { hasCountryCode, isOneWay, callbackSources, ...receiver } = gateway;
   return { ...receiver, callbackSources: callbackSources?.join(' '), reportPortal: reportPortal?.url };
 }
 
@@ -119,7 +159,7 @@ function findProblems({ isEnabled, gateway, signature, templates }: SmsSettings)
   const add = (path: string, problem: string, fix: string): number => problems.push({ path, problem, fix });
   templates.forEach(({ id, text }, index) => {
     const [path, variables] = [`templates[${String(index)}].text`, listVariables(text)];
-    if (id === CODE_TEMPLATE && variables.join() !== 'code')
+    if ([CODE_TEMPLATE, LONG_CODE_TEMPLATE].includes(id) && variables.join() !== 'code')
       add(path, 'has missing or unknown variables', smsHints.codeTemplate.en);
     if (id === CHANGE_TEMPLATE && variables.some((name) => !['date', 'time', 'change'].includes(name)))
       add(path, 'has unknown variables', smsHints.changeTemplate.en);
@@ -132,6 +172,9 @@ function findProblems({ isEnabled, gateway, signature, templates }: SmsSettings)
   const provider = PROVIDERS[kind];
   const required = [
     ...provider.required,
+    ...(isFetching(gateway) ? (provider.queueFields ?? []) : []).filter(
+      (name) => name !== 'replyQueue' || gateway.isOneWay !== true,
+    ),
     ...(['account', 'secret'] as const).filter((name) => used.includes(name)),
   ];
   for (const name of new Set(required.filter((one) => gateway[one] === undefined)))
@@ -200,17 +243,23 @@ export const smsSettings = defineSettings<SmsSettings, Omit<ActiveSettings, 'ver
   },
 });
 
-export async function readSmsSettings(context: DataContext): Promise<SmsSettingsView> {
+/** @param accountId The reader, who may be the one for whom the second half of a token waits. */
+export async function readSmsSettings(context: DataContext, accountId?: string): Promise<SmsSettingsView> {
   const active = await smsSettings.read(context);
-  const { version, settings, callbackToken } = active;
+  const { version, settings } = active;
   const tokens = listTokens(active);
   const { secret, ...gateway } = replaceInRequest(settings.gateway, tokens, TOKEN);
-  const kind = tokens[0] === callbackToken ? 'exposed' : 'secret';
+  const split = findSplit(active);
+  const kind = split === undefined ? 'exposed' : 'secret';
   const { key, ...reportPortal } = settings.reportPortal ?? {};
   return {
     version,
     settings: { recipientsPerUser: RECIPIENTS_PER_USER, ...settings, gateway, reportPortal },
-    callback: { token: tokens.length === 0 ? 'none' : kind, earlierTokens: Math.max(0, tokens.length - 1) },
+    callback: {
+      token: tokens.length === 0 ? 'none' : kind,
+      earlierTokens: Math.max(0, tokens.length - 1),
+      ...(split?.waitsFor && { secondHalf: split.waitsFor.approverId === accountId ? 'yours' : 'waiting' }),
+    },
     abilities: abilitiesOf(active),
     hasSecret: secret !== undefined,
     hasPortalKey: key !== undefined,
@@ -257,36 +306,76 @@ export async function saveSmsSettings(
   return smsSettings.change(context, edit.by, async (saved) => {
     const settings = await smsSettings.accept(context, edit, saved);
     // The former provider must not keep a token, and the new one cannot call back until it has been given its own.
-    const isReplaced = settings.gateway.kind !== saved.settings.gateway.kind;
+    const endsTokens = settings.gateway.kind !== saved.settings.gateway.kind || isFetching(settings.gateway);
     return {
-      ...saved,
+      ...(endsTokens ? withOnlyTokens(saved, [], nowOf(context.clock)) : saved),
       settings,
       homeCode: saved.homeCode ?? plan?.countryCode,
-      ...(isReplaced && { callbackToken: '', callbackTokens: [] }),
     };
   });
 }
 
 /**
- * Makes a callback token, which no function returns again. The earlier ones stay valid.
+ * Describes the gateway for which a token would be made, for the approver.
  * @throws SMS_NO_CALLBACK_SOURCES
  */
-export async function addCallbackToken(context: BusinessClientContext, by: string): Promise<string> {
-  const token = randomBytes(24).toString('hex');
+export function describeCallbackGateway({ settings: { gateway } }: Pick<ActiveSettings, 'settings'>): string {
+  const { kind, callbackSources = [] } = gateway;
+  if (!takesCallbacks(gateway) || callbackSources.length === 0)
+    throw businessErrors.SMS_NO_CALLBACK_SOURCES();
+  return [kind, ...callbackSources].join(' ');
+}
+
+/**
+ * Makes a callback token. The earlier ones stay valid.
+ * @param people With them, only the token's first half is returned, and the second waits for the approver.
+ * @throws SMS_NO_CALLBACK_SOURCES
+ */
+export async function addCallbackToken(
+  context: BusinessClientContext,
+  by: string,
+  people?: TokenPeople,
+): Promise<string> {
+  const token = randomBytes(HALF_LENGTH).toString('hex');
   await smsSettings.change(context, by, (saved) => {
     const { settings, callbackTokens = [] } = saved;
-    const { kind, callbackSources = [] } = settings.gateway;
-    if (!usesCallbacks(kind) || callbackSources.length === 0) throw businessErrors.SMS_NO_CALLBACK_SOURCES();
+    describeCallbackGateway(saved);
     const gateway = replaceInRequest(settings.gateway, [...listTokens(saved), TOKEN], token);
-    return { ...saved, settings: { ...settings, gateway }, callbackTokens: [token, ...callbackTokens] };
+    return {
+      ...saved,
+      settings: { ...settings, gateway },
+      callbackTokens: [token, ...callbackTokens],
+      splitToken: { start: startOf(token), waitsFor: people },
+    };
   });
-  return token;
+  return people === undefined ? token : token.slice(0, HALF_LENGTH);
+}
+
+/**
+ * Returns the second half of the newest token to its approver, once.
+ * @param check Throws if the approver no longer counts as a second person.
+ * @throws SMS_NO_TOKEN_HALF
+ */
+export async function takeSecondHalf(
+  context: BusinessClientContext,
+  { accountId, name }: { readonly accountId: string; readonly name: string },
+  check: (people: TokenPeople) => void,
+): Promise<string> {
+  let half = '';
+  await smsSettings.change(context, name, (saved) => {
+    const split = findSplit(saved);
+    if (split?.waitsFor?.approverId !== accountId) throw businessErrors.SMS_NO_TOKEN_HALF();
+    check(split.waitsFor);
+    half = split.token.slice(HALF_LENGTH);
+    return { ...saved, splitToken: { start: split.start } };
+  });
+  return half;
 }
 
 /** Ends every callback token but the newest. */
 export async function retireCallbackTokens(context: BusinessClientContext, by: string): Promise<void> {
   await smsSettings.change(context, by, (saved) => {
     const [newest] = saved.callbackTokens ?? [];
-    return newest === undefined ? saved : { ...saved, callbackToken: '', callbackTokens: [newest] };
+    return newest === undefined ? saved : withOnlyTokens(saved, [newest], nowOf(context.clock));
   });
 }

@@ -2,7 +2,7 @@
  * The links that patients get by SMS, and the one-time codes that open them. A signing link serves one decision. The
  * receipt link, which follows the signature, serves the PDF and the withdrawal. The table has only hashes.
  */
-import { randomBytes, randomInt, randomUUID } from 'node:crypto';
+import { randomBytes, randomUUID } from 'node:crypto';
 import { HOUR_MS } from '#cluster/base/durations.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { Consent } from '#cluster/contracts/consents.js';
@@ -10,7 +10,7 @@ import type { Statement } from '#cluster/store/store-port.js';
 import { isProven, prove } from '#cluster/store/proofs.js';
 import type { ConsentSettings } from '#cluster/schema/consents.js';
 import type { FeatureContext } from '../../base/feature.js';
-import { CODE_VALID_MS, type CodesPort, type SmsPort } from '../../base/sms-port.js';
+import { CODE_VALID_MS, drawCode, type CodesPort, type SmsPort } from '../../base/sms-port.js';
 
 declare module '#cluster/store/table-rows.js' {
   interface ColumnValues {
@@ -110,9 +110,11 @@ export class ConsentLinks {
     };
   }
 
-  /** @returns False if the number has had too many codes. */
+  /** @returns False if the number has had too many codes, or the provider cannot send the long code that is needed. */
   async sendCode({ token }: Link, phone: string, templateId: string | undefined): Promise<boolean> {
-    const code = String(randomInt(1_000_000)).padStart(6, '0');
+    const digits = await this.#codes.findDigits();
+    if (digits === undefined) return false;
+    const code = drawCode(digits);
     const text = '签署验证码 {code}，5分钟内有效，请勿告诉任何人。Signing code; do not share it.';
     if (!(await this.#codes.queue({ key: randomUUID(), phone, code, text, templateId }))) return false;
     const sql = 'UPDATE consent_links SET code_hash = ?, code_expires_wall_ms = ? WHERE token_hash = ?';
@@ -124,10 +126,12 @@ export class ConsentLinks {
 
   /** Returns a session, which `find` accepts only if the code was right. */
   async enterCode({ token }: Link, code: string): Promise<string> {
-    const session = createSecret();
+    const [session, guessKey] = [createSecret(), randomUUID()];
+    if (!(await this.#codes.admitGuess(guessKey, code))) return session;
     await this.#context.store.write([
       [ENTER_CODE, hashOf(token, code), hashOf(session), this.#nowWallMs, hashOf(token), FAILURES_MAX],
     ]);
+    if ((await this.find(token, session))?.verifiedWallMs !== undefined) await this.#codes.markUsed(guessKey);
     return session;
   }
 

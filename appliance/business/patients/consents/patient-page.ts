@@ -60,7 +60,7 @@ const SCRIPT_SOURCE = `'sha256-${createHash('sha256').update(SCRIPT).digest('bas
 
 function renderIdentify({ phoneEnd, hasCode }: IdentifyPage, language: Language): string {
   const words = PATIENT_TEXTS[language];
-  const entry = `<form method="post"><label>${words.code}<input name="code" required pattern="[0-9]{6}" inputmode="numeric" autocomplete="one-time-code"></label>
+  const entry = `<form method="post"><label>${words.code}<input name="code" required pattern="[0-9]{6,10}" inputmode="numeric" autocomplete="one-time-code"></label>
 <button name="do" value="verify">${words.verify}</button></form>`;
   const request = `<button name="do" value="code"${hasCode ? ` class="plain">${words.sendAgain}` : `>${words.sendCode}`}</button>`;
   return `<h1>${words.title}</h1><p>${(hasCode ? words.codeSent : words.identify).replace('{phone}', phoneEnd)}</p>

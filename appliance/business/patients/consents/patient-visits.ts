@@ -98,7 +98,7 @@ export class PatientVisits {
     const form = new URLSearchParams(body);
     let session = form.get('session') ?? '';
     let link = await links.find(token, session);
-    if (link?.hasCode === true && form.get('do') === 'verify') {
+    if (link?.hasCode === true && !link.isLocked && form.get('do') === 'verify') {
       session = await links.enterCode(link, lineOf(form.get('code'), 20));
       link = await links.find(token, session);
     }

@@ -170,10 +170,12 @@ export class IdentityChecks {
     if (patient.level === 'verified' || needed === 'matched') return patient;
     await store.write([[START_CODE, Math.floor(clock.wallMs()), check.id]]);
     const [key, number] = [smsKeyOf(check.id), check.number_key];
+    const digits = patientMessages.canSendCodes
+      ? await patientMessages.codes.admit({ key, channel: 'matchedCaller', source: undefined, number })
+      : undefined;
     const isSent =
-      patientMessages.canSendCodes &&
-      (await patientMessages.codes.admit({ key, channel: 'matchedCaller', source: undefined, number })) &&
-      (await patientMessages.sendCode(this.#phonesOf(number, patient), key, this.#codeOf(check.id)));
+      digits !== undefined &&
+      (await patientMessages.sendCode(this.#phonesOf(number, patient), key, this.#codeOf(check.id, digits)));
     return isSent ? NEEDS_CODE : this.#refuse(callId, 'callerCodeNotSent');
   }
 
@@ -181,13 +183,16 @@ export class IdentityChecks {
     callId: string,
     requestKey: string,
     code: string,
-  ): Promise<{ readonly outcome: 'verified' | 'wrong' | 'notVerified' }> {
+  ): Promise<{ readonly outcome: 'verified' | 'wrong' | 'incomplete' | 'notVerified' }> {
     const { store, clock } = this.#context;
     const check = await this.#findLast(callId);
     if (check === undefined || clock.wallMs() > (check.code_wall_ms ?? 0) + CODE_VALID_MS)
       return this.#refuse(callId, 'callerCodeFailed');
     const { codes } = this.#parts.patientMessages;
-    const isRight = await codes.accepts(smsKeyOf(check.id), this.#codeOf(check.id), code);
+    const verdict = await codes.check(smsKeyOf(check.id), code, (digits) => this.#codeOf(check.id, digits));
+    if (verdict === 'incomplete') return { outcome: verdict };
+    if (verdict === 'ended') return this.#refuse(callId, 'callerCodeFailed');
+    const isRight = verdict === 'right';
     const guess = [this.#holderOf(check.number_key), nowOf(clock), check.id, isRight];
     // Call control repeats its request after a takeover. The code is part of the ID, so a repeated key gains no free guess.
     const writeId = this.#parts.keys.hash(
@@ -254,10 +259,11 @@ export class IdentityChecks {
     const { patientMessages } = this.#parts;
     const { id, call_id: callId, number_key: numberKey, source_key: sourceKey } = check;
     if (!patientMessages.canSendCodes) return this.#refuse(callId, 'callerCodeNotSent');
-    const [key, code] = [smsKeyOf(id), this.#codeOf(id)];
+    const key = smsKeyOf(id);
     const source = sourceKey === numberKey ? undefined : String(sourceKey);
-    if (!(await patientMessages.codes.admit({ key, channel: 'caller', source, number: numberKey })))
-      return this.#refuse(callId, 'callerCodeNotSent');
+    const digits = await patientMessages.codes.admit({ key, channel: 'caller', source, number: numberKey });
+    if (digits === undefined) return this.#refuse(callId, 'callerCodeNotSent');
+    const code = this.#codeOf(id, digits);
     const claimed = patients.length === 1 ? patients[0] : undefined;
     const [unverified] = await store.read([UNVERIFIED, numberKey, nowOf(clock) - DAY_MS]);
     sendCodeInBackground({ clock, log: log.child({ callId }) }, async () => {
@@ -303,10 +309,10 @@ export class IdentityChecks {
    * A keyed hash of the check's ID, so every node knows the code and the row does not reveal it. It depends on the current
    * data key, because the index key of a stolen node is never replaced.
    */
-  #codeOf(checkId: string): string {
+  #codeOf(checkId: string, digits: number): string {
     const [keyed = ''] = this.#context.dataKey.hashes(smsKeyOf(checkId));
     const hash = Buffer.from(this.#parts.keys.hash('identityCode', keyed), 'base64url');
-    return String(hash.readUIntBE(0, 6) % 1_000_000).padStart(6, '0');
+    return String(hash.readUIntBE(0, 6) % 10 ** digits).padStart(digits, '0');
   }
 
   /** Prefers the number that the caller has given. */

@@ -10,6 +10,7 @@
  * an emergency, which only a denial ends without an escalation.
  */
 import { matchesDigits } from '../../../base/digit-pattern.js';
+import { CODE_DIGITS } from '../../sms/model/sms-text.js';
 import { URGENCY_KEYS } from '../../triage/model/urgency-answer.js';
 import type { SpeechSegment } from '../../speech/model/speech-segment.js';
 import {
@@ -45,7 +46,7 @@ const PROOFS = {
   idDigits: { prompt: 'ivrEnterIdDigits', digits: 6 },
 } as const;
 /** The first wait allows for the SMS to arrive and be read. */
-const CODE = { digits: 6, attempts: 3, firstWaitMs: 30_000, digitWaitMs: 10_000 } as const;
+const CODE = { attempts: 3, firstWaitMs: 30_000, digitWaitMs: 10_000 } as const;
 const ASSISTANT_IDENTITY = { kind: 'identify', timeoutMs: 10_000, attempts: 3 } as const;
 const URGENCY_QUESTION: FlowAction = { kind: 'say', speech: prompts('ivrIsUrgent'), waitMs: 6000 };
 
@@ -63,6 +64,10 @@ type EntryStep = StepOf<'collect' | 'extension' | 'identify'>;
 
 function isEntry(step: FlowStep | undefined): step is EntryStep {
   return step?.kind === 'collect' || step?.kind === 'extension' || step?.kind === 'identify';
+}
+
+function isWholeCode({ digits, isLongCode }: FlowEntry): boolean {
+  return digits.length >= (isLongCode ? CODE_DIGITS.long : CODE_DIGITS.short);
 }
 
 class FlowFault extends Error {}
@@ -488,8 +493,10 @@ class Run {
     const { verification, failures, entry } = this.#state;
     if (event.kind === 'key') return this.#onCodeKey(step, event.key);
     if (verification === 'failed') return leave({ kind: 'agent' });
-    if (event.kind === 'finished') return this.#onCodeEntered(step, entry?.digits ?? '');
+    if (event.kind === 'finished') return this.#onCodeEntered(step, entry ?? { digits: '' });
     if (event.kind !== 'answered') return this.#askCode(failures);
+    if (event.exit === 'incomplete')
+      return this.#onCodeDigits(step, { digits: entry?.digits ?? '', isLongCode: true });
     if (event.exit === 'wrong') return this.#askCode(failures + 1, 'ivrInvalid');
     if (event.exit !== 'verified') return this.#failVerification();
     this.#change({ verification: undefined, entry: undefined });
@@ -503,21 +510,29 @@ class Run {
       (verification === 'failed' && key === RESERVED_KEYS.emergency)
     )
       return leave({ kind: 'emergency', key });
-    if (verification === 'failed' || entry.isComplete === true) return undefined;
-    if (key === END_KEY && entry.digits !== '') return this.#onCodeEntered(step, entry.digits);
+    if (verification === 'failed') return undefined;
+    if (key === END_KEY && entry.digits !== '' && entry.isComplete !== true)
+      return this.#onCodeEntered(step, entry);
     if (!/^\d$/.test(key)) return undefined;
-    const digits = entry.digits + key;
-    if (digits.length === CODE.digits) return this.#onCodeEntered(step, digits);
-    this.#change({ entry: { digits } });
+    const longer = { ...entry, digits: (entry.digits + key).slice(0, CODE_DIGITS.long) };
+    if (entry.isComplete !== true) return this.#onCodeDigits(step, longer);
+    // The caller goes on typing a long code while its first six digits are being checked.
+    this.#change({ entry: longer });
+    return undefined;
+  }
+
+  #onCodeDigits(step: FlowStep, entry: FlowEntry): FlowAction {
+    if (isWholeCode(entry)) return this.#onCodeEntered(step, entry);
+    this.#change({ entry });
     return { kind: 'say', speech: [], waitMs: CODE.digitWaitMs };
   }
 
-  #onCodeEntered(step: FlowStep, code: string): FlowAction {
+  #onCodeEntered(step: FlowStep, entry: FlowEntry): FlowAction {
     const { failures } = this.#state;
+    const code = entry.digits;
     if (code === RESERVED_KEYS.agent) return leave({ kind: 'agent' });
-    if (code.length < CODE.digits)
-      return this.#askCode(failures + 1, code === '' ? 'ivrNoInput' : 'ivrInvalid');
-    this.#change({ entry: { digits: '', isComplete: true } });
+    if (!isWholeCode(entry)) return this.#askCode(failures + 1, code === '' ? 'ivrNoInput' : 'ivrInvalid');
+    this.#change({ entry: { ...entry, isComplete: true } });
     const visit = `${this.#visitOf(step)}:code:${String(failures)}`;
     return { kind: 'request', request: { kind: 'code', visit, code } };
   }

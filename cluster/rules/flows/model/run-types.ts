@@ -72,6 +72,8 @@ export interface FlowEntry {
   readonly number?: string;
   /** The identity check has been requested. */
   readonly isComplete?: true;
+  /** The business process has said that the SMS code is a long one. */
+  readonly isLongCode?: true;
 }
 
 /** The facts that a flow can ask about the call. */
@@ -168,7 +170,7 @@ export type FlowEvent =
   | { readonly kind: 'replied'; readonly answer: 'yes' | 'no' }
   /**
    * @property exit An exit of the step, or one that the interpreter handles: `wrong` if the caller may repeat an identity
-   *   check or a code, `needsCode` and `notVerified`. A right code is `verified`.
+   *   check or a code, `needsCode` and `notVerified`. A right code is `verified`, and the start of a long one `incomplete`.
    */
   | { readonly kind: 'answered'; readonly exit: string; readonly variables?: Variables }
   /** Another process continues the call and repeats the current step. */

@@ -49,3 +49,6 @@ export function isMobileNumber(number: string): boolean {
 
 /** The limit of the settings that have none for users. */
 export const RECIPIENTS_PER_USER = 30;
+
+/** The lengths of a one-time code. It is long while the site has had many wrong ones (ADR 150). */
+export const CODE_DIGITS = { short: 6, long: 10 } as const;

@@ -102,8 +102,8 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
     en: 'Enter the extension, then press hash. For an agent, press zero, then hash.',
   },
   ivrEnterCode: {
-    zh: '如果信息正确，登记的手机会收到短信。请输入短信中的六位验证码。人工服务，请按零，再按井号键。',
-    en: 'If your details are right, the registered mobile will receive a text message. Enter its six-digit code. For an agent, press zero, then hash.',
+    zh: '如果信息正确，登记的手机会收到短信。请输入短信中的验证码。人工服务，请按零，再按井号键。',
+    en: 'If your details are right, the registered mobile will receive a text message. Enter the code in it. For an agent, press zero, then hash.',
   },
   ivrIdentityWrong: { zh: '您输入的信息与登记的信息不一致。', en: 'Those details do not match our records.' },
   ivrUnavailable: {

@@ -4,6 +4,10 @@ import { array, text } from '#cluster/base/params.js';
 
 export const CLOUD_SMS_PORT = 2780;
 export const CLOUD_ACCOUNT = { kind: 'aliyun', account: 'LabAccessKey', secret: 'demo' } as const;
+export const CLOUD_QUEUES = {
+  replyQueue: 'Alicom-Queue-1234-SmsUp',
+  receiptQueue: 'Alicom-Queue-1234-SmsReport',
+} as const;
 export const CLOUD_SIGNATURE = '示范医院';
 
 const REMINDER = '您预约了{date} {time}的门诊，请提前15分钟到院。确认请回复1，取消请回复2。退订回TD';
@@ -35,6 +39,7 @@ const APPROVED = [
   ['acknowledged', '已知悉停诊', '已记录您知悉停诊（{visit}），请勿按原时间到院。需要改约请回复2。'],
   ['rebooking', '改约申请', '已收到改约申请（{visit}），请勿按原时间到院，工作人员将致电为您改约。'],
   ['not-urgent', '不紧急', '好的，按不紧急处理。如果选错了或情况加重，请随时回复1。'],
+  ['long-code', '长验证码', '您本次办理的确认号是{code}，请勿告诉任何人。'],
 ] as const;
 
 /** The provider approves no template that is only a variable, so there is no free text. */

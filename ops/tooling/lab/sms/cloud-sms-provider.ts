@@ -1,5 +1,5 @@
 /**
- * The reference hospital's SMS provider, after Aliyun's documentation of SendSms, SmsReport and SmsUp. It shares no
+ * The reference hospital's SMS provider, after Aliyun's documentation of SendSms, SmsReport, SmsUp and MNS. It shares no
  * signing or template code with the product. It delivers every accepted message, except to numbers that end in 0404.
  */
 import { createHash, createHmac, randomInt } from 'node:crypto';
@@ -12,6 +12,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import type { Handlers } from '#cluster/base/contract.js';
 import { requestHttp } from '#cluster/base/request-http.js';
 import { CLOUD_ACCOUNT, CLOUD_SIGNATURE, CLOUD_TEMPLATES } from './cloud-account.js';
+import { CloudQueues } from './cloud-queues.js';
 import type { CentreMessage, SmsCentreContract, SmsCentreMode } from './sms-centre-contract.js';
 
 const KEPT_MAX = 20_000;
@@ -32,8 +33,9 @@ const escape = (text: string): string =>
   );
 
 export class CloudSmsProvider implements Handlers<SmsCentreContract> {
-  /** They are tried in turn, as the hospital's reverse proxy would. Without one, receipts and replies are lost. */
+  /** They are tried in turn, as the hospital's reverse proxy would. Without one, receipts and replies are queued. */
   callbackUrls: readonly string[] = [];
+  readonly queues: CloudQueues;
   readonly #clock: Clock;
   readonly #messages: CentreMessage[] = [];
   readonly #nonces = new Set<string>();
@@ -41,9 +43,16 @@ export class CloudSmsProvider implements Handlers<SmsCentreContract> {
     const answer = (body: string): void => {
       if (this.#mode === 'down') throw new Error('the provider is down');
       const url = new URL(request.url ?? '', 'http://provider');
+      if (url.pathname.startsWith('/queues/')) {
+        void this.queues.serve(request, url, body, response);
+        return;
+      }
       const refusal = this.#authenticate(request, url, body);
-      const result =
-        refusal === undefined ? this.#send(new URLSearchParams(`${url.search}&${body}`)) : { Code: refusal };
+      const act = () =>
+        request.headers['x-acs-action'] === 'SendSms'
+          ? this.#send(new URLSearchParams(`${url.search}&${body}`))
+          : this.queues.logIn();
+      const result = refusal === undefined ? act() : { Code: refusal };
       if (this.#mode === 'hung') return;
       response.writeHead(refusal === undefined ? 200 : 400, { 'content-type': 'application/json' });
       response.end(JSON.stringify({ ...result, Message: result.Code }));
@@ -56,6 +65,7 @@ export class CloudSmsProvider implements Handlers<SmsCentreContract> {
 
   constructor(clock: Clock) {
     this.#clock = clock;
+    this.queues = new CloudQueues(clock);
   }
 
   /** @returns The port, which is chosen by the system if 0 is given. */
@@ -121,7 +131,10 @@ export class CloudSmsProvider implements Handlers<SmsCentreContract> {
     if (this.#nonces.has(header('x-acs-signature-nonce'))) return 'SignatureNonceUsed';
     if (this.#nonces.size > KEPT_MAX) this.#nonces.clear();
     this.#nonces.add(header('x-acs-signature-nonce'));
-    if (header('x-acs-action') !== 'SendSms' || header('x-acs-version') !== '2017-05-25')
+    if (
+      !['SendSms', 'QueryTokenForMnsQueue'].includes(header('x-acs-action')) ||
+      header('x-acs-version') !== '2017-05-25'
+    )
       return 'InvalidAction.NotFound';
     return this.#mode === 'throttled' ? 'Throttling.User' : undefined;
   }
@@ -152,6 +165,8 @@ export class CloudSmsProvider implements Handlers<SmsCentreContract> {
   /** Repeats an entry until the response is 200 with a numeric `code`. Never rejects. */
   async #push(entry: object): Promise<void> {
     const time = new Date(this.#clock.wallMs() + 8 * 3_600_000).toISOString().slice(0, 19).replace('T', ' ');
+    if (this.callbackUrls.length === 0)
+      this.queues.add('content' in entry ? 'replyQueue' : 'receiptQueue', { ...entry, send_time: time });
     for (let attempt = 0; attempt < PUSH_ATTEMPTS; attempt += 1) {
       const url = this.callbackUrls[attempt % this.callbackUrls.length];
       if (url === undefined) return;

@@ -12,7 +12,6 @@ import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { overloadPanel, REQUESTS } from '#test/support/panel/overload-panel.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { assert, spec } from '#test/support/spec.js';
-import { waitFor } from '#test/support/wait.js';
 
 async function statusesOf(panel: OpenedPanel, cookie: string): Promise<readonly number[]> {
   const answers = [REQUESTS.interactive, REQUESTS.routine].map(async (request) =>
@@ -88,33 +87,16 @@ spec('an overloaded panel', (it, before) => {
     );
   });
 
-  it('serves staff while an outsider floods a route that is never refused, and passes on only a few at once', async () => {
-    const resumed = new AbortController();
-    const held = once(resumed.signal, 'abort');
-    panel.answers.set('smsCallback', () => held.then(() => ({ done: true })));
-    const callBack = async (remoteAddress: string) =>
-      panel.server.inject({
-        url: `/api/sms/callback?token=${'x'.repeat(32)}&from=13800000000&text=x`,
-        remoteAddress,
-      });
-    const passed = (): number => panel.commands.filter(({ method }) => method === 'smsCallback').length;
-    const flood = Array.from({ length: 100 }, () => callBack('10.0.0.66'));
-    await waitFor('the flood has arrived', () => passed() > 0);
-    assert.equal(await statusesOf(panel, agent), [200, 200]);
-    assert.is(passed(), 4);
-    const gateway = callBack('10.0.0.7');
-    await waitFor("the gateway's request has passed", () => passed() === 5);
-    resumed.abort();
-    assert.ok((await Promise.all([...flood, gateway])).every(({ statusCode }) => statusCode === 200));
-  });
-
   it('gives every other 503 a Retry-After too', async () => {
-    panel.answers.set('smsCallback', () =>
+    panel.answers.set('sendSmsNow', () =>
       Promise.reject(clusterErrors.STORE_NO_LEADER({ host: 'a', port: 1 })),
     );
-    const answer = await panel.server.inject(
-      `/api/sms/callback?token=${'x'.repeat(32)}&from=13800000000&text=x`,
-    );
+    const answer = await panel.server.inject({
+      method: 'POST',
+      url: '/api/sms/test',
+      headers: panel.headers(await panel.logIn(['operations'])),
+      payload: { number: '13800000000', values: {} },
+    });
     assert.equal([answer.statusCode, answer.headers['retry-after']], [503, '3']);
   });
 

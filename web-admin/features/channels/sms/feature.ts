@@ -11,6 +11,7 @@ const NEEDS = [
   'live',
   'operations',
   'peers',
+  'schedule',
   'settings',
 ] as const;
 export type Parts = PartsOf<typeof NEEDS>;

@@ -80,12 +80,17 @@ export const messages = {
   'smsToken.make': { en: 'Create the callback URL', zh: '生成回调地址' },
   'smsToken.replace': { en: 'Replace the callback token', zh: '更换回调令牌' },
   'smsToken.makeSure': {
-    en: 'Create a new token? Earlier tokens work until you retire them.',
-    zh: '确定生成新令牌？旧令牌在停用之前仍然有效。',
+    en: 'A second person must approve a new token. Earlier tokens work until you retire them. Continue?',
+    zh: '新令牌须经第二人审批，旧令牌在停用之前仍然有效。是否继续？',
   },
   'smsToken.help': {
-    en: 'Copy it into the gateway now; it will not be shown again.',
-    zh: '此地址仅显示一次，请立即复制到网关。',
+    en: 'This is the first part, and it will not be shown again. Give it to the administrator of the provider’s account. The approver gets the rest on this page.',
+    zh: '这是地址的前半段，仅显示一次，请交给服务商账号的管理员。后半段由审批人在本页领取。',
+  },
+  'smsToken.takeHalf': { en: 'Show my half of the callback token', zh: '领取回调令牌的后半段' },
+  'smsToken.secondHelp': {
+    en: 'This is the end of the URL, and it will not be shown again. Give it to the administrator of the provider’s account, never to an operator: the whole URL can forge patients’ replies.',
+    zh: '这是地址的后半段，仅显示一次。请交给服务商账号的管理员，切勿告知运维人员：凭完整地址可以伪造患者回复。',
   },
   'smsToken.retire': { en: 'Retire the earlier tokens', zh: '停用旧令牌' },
   'smsToken.retireSure': {
@@ -105,8 +110,12 @@ export const messages = {
     zh: '请在“设置”中填写网关的来源地址。在此之前，网关发来的回复和回执都会被拒绝。',
   },
   'smsTask.replaceToken': {
-    en: 'Every operator could read the callback token before the upgrade. Replace it under “Settings”.',
-    zh: '升级之前，所有运维人员都能看到回调令牌。请在“设置”中更换。',
+    en: 'One person has seen the whole callback token, and could forge replies. Under “Settings”, fetch replies instead if the provider allows it, or replace the token.',
+    zh: '曾有一人看到完整的回调令牌，可据此伪造回复。请在“设置”中改为主动拉取（如服务商支持），或更换令牌。',
+  },
+  'smsTask.takeHalf': {
+    en: 'The approver has yet to take the second half of the new callback token on this page.',
+    zh: '审批人尚未在本页领取新回调令牌的后半段。',
   },
   'smsTask.retireTokens': {
     en: 'Earlier callback tokens still work. Retire them under “Settings” once the gateway uses the new one.',
@@ -117,8 +126,8 @@ export const messages = {
     zh: 'API 密钥目前可向任意数量的患者发送自拟短信。请在“设置”中填写上限。',
   },
   'smsTask.makeToken': {
-    en: 'Receipts and patients’ replies cannot arrive. Under “Settings”, create the callback URL, or state that the account receives no replies.',
-    zh: '目前收不到回执和患者回复。请在“设置”中生成回调地址，或注明此账号未开通上行。',
+    en: 'Receipts and patients’ replies cannot arrive. Under “Settings”, fetch them or create the callback URL, or state that the account receives no replies.',
+    zh: '目前收不到回执和患者回复。请在“设置”中开启主动拉取或生成回调地址，或注明此账号未开通上行。',
   },
   'sms.abilities': { en: 'Capabilities', zh: '连接能力' },
   'sms.abilitiesHelp': {
@@ -133,8 +142,8 @@ export const messages = {
     zh: '显示短信和提醒是否送达',
   },
   'smsAbility.receipts.missing': {
-    en: 'Receipts cannot arrive. Enter the gateway’s addresses, and create the callback URL.',
-    zh: '收不到回执。请填写网关的来源地址，并生成回调地址。',
+    en: 'Receipts cannot arrive. Fetch them, or enter the gateway’s addresses and create the callback URL.',
+    zh: '收不到回执。请开启主动拉取，或填写网关的来源地址，并生成回调地址。',
   },
   'smsAbility.replies': { en: 'Replies', zh: '患者回复' },
   'smsAbility.replies.enables': {
@@ -142,8 +151,8 @@ export const messages = {
     zh: '短信确认和取消、退订、短信会话、急症识别',
   },
   'smsAbility.replies.missing': {
-    en: 'Replies cannot arrive, so patients are not asked for one. They need an account that receives replies and, except with CMPP and SMPP, the callback URL.',
-    zh: '收不到回复，因此不会要求患者回复。账号须开通上行；除 CMPP 和 SMPP 外，还须生成回调地址。',
+    en: 'Replies cannot arrive, so patients are not asked for one. They need an account that receives replies and, except with CMPP and SMPP, fetching or the callback URL.',
+    zh: '收不到回复，因此不会要求患者回复。账号须开通上行；除 CMPP 和 SMPP 外，还须开启主动拉取或生成回调地址。',
   },
   'smsAbility.freeText': { en: 'Any wording', zh: '自拟内容' },
   'smsAbility.freeText.enables': {
@@ -171,6 +180,15 @@ export const messages = {
   'smsAbility.codes.missing': {
     en: 'Add the template “identity-code” with the provider’s code.',
     zh: '请添加模板 identity-code，并填写服务商模板代码。',
+  },
+  'smsAbility.longCodes': { en: 'Long codes', zh: '长验证码' },
+  'smsAbility.longCodes.enables': {
+    en: 'Self-service and signing while someone is guessing codes',
+    zh: '有人猜测验证码期间，继续提供自助服务和签署',
+  },
+  'smsAbility.longCodes.missing': {
+    en: 'Have a notification template approved whose variable takes ten digits, and add it as “long-code”.',
+    zh: '请申请一个变量可填 10 位数字的通知类模板，并添加为 long-code。',
   },
   'smsAbility.changes': { en: 'Appointment changes', zh: '预约变更通知' },
   'smsAbility.changes.enables': {
@@ -238,12 +256,12 @@ export const messages = {
     zh: '在地址或请求体中用花括号写入 number 和 text；还可使用 id、account、secret、sender，以及表示回调令牌的 token。',
   },
   'smsKindHelp.aliyun': {
-    en: 'Not tested against the live service. It sends only approved templates. In its console, enter the callback URL for the HTTP push of both status reports and replies.',
-    zh: '未在阿里云正式服务上测试。只能发送已审核的模板。请在其控制台为“状态报告”和“上行消息”开启 HTTP 批量推送，并都填写回调地址。',
+    en: 'Not tested against the live service. It sends only approved templates. In its console, switch on the message queues (MNS) for status reports and replies, and fetch from them.',
+    zh: '未在阿里云正式服务上测试。只能发送已审核的模板。请在其控制台为“状态报告”和“上行消息”开启轻量消息队列（MNS），并选择主动拉取。',
   },
   'smsKindHelp.tencent': {
-    en: 'Not tested against the live service. It sends only approved templates. In its console, enter the callback URL for both sending status and replies.',
-    zh: '未在腾讯云正式服务上测试。只能发送已审核的模板。请在其控制台的“短信状态回调”和“短信回复回调”中都填写回调地址。',
+    en: 'Not tested against the live service. It sends only approved templates. Ask its support to enable the pulling of sending status and replies, and fetch them.',
+    zh: '未在腾讯云正式服务上测试。只能发送已审核的模板。请联系其客服开通“拉取下发状态”和“拉取回复状态”，并选择主动拉取。',
   },
   'smsKindHelp.mas': {
     en: 'Not tested against the live service. Enter the URL for ordinary messages, and the interface account (apId). Give that account the callback URL for both status reports and replies.',
@@ -263,6 +281,12 @@ export const messages = {
   'smsField.serviceId': { en: 'Service code', zh: '业务代码' },
   'smsField.enterpriseCode': { en: 'Enterprise code', zh: '企业代码' },
   'smsField.isOneWay': { en: 'This account receives no replies', zh: '此账号未开通上行（收不到回复）' },
+  'smsField.isFetched': {
+    en: 'Fetch replies and receipts (recommended: needs no open port and no callback token)',
+    zh: '主动拉取回复和回执（推荐：无需开放端口，也无需回调令牌）',
+  },
+  'smsField.replyQueue': { en: 'Queue of replies (SmsUp)', zh: '上行消息队列（SmsUp）' },
+  'smsField.receiptQueue': { en: 'Queue of receipts (SmsReport)', zh: '状态报告队列（SmsReport）' },
   'smsField.host': { en: 'Host', zh: '短信中心地址' },
   'smsField.port': { en: 'Port', zh: '端口' },
   'smsField.isTls': { en: 'Use TLS', zh: '使用 TLS' },
@@ -331,13 +355,53 @@ export const messages = {
   'smsPurpose.survey': { en: 'Survey', zh: '问卷' },
   'smsPurpose.broadcast': { en: 'Broadcast', zh: '群发' },
   'smsPurpose.inbound': { en: "Patient's reply", zh: '患者回复' },
-  'alarm.business.smsCallbackRefused': {
+  'alarm.smsCallbackRefused': {
     en: 'Node {node} has refused an SMS callback with a valid token from another address',
     zh: '节点 {node} 拒绝了来自其他地址、但令牌有效的短信回调',
   },
-  'alarm.business.smsCallbackRefused.next': {
+  'alarm.smsCallbackRefused.next': {
     en: 'If the address is the gateway’s, patients’ replies are being lost: add it under “SMS”. Otherwise replace the token.',
     zh: '如果这是网关的地址，患者的回复正在丢失，请在“短信”页添加该地址；否则请更换令牌。',
+  },
+  'alarm.smsCallbackToken': {
+    en: 'Node {node} has refused an SMS callback with a retired or incomplete token',
+    zh: '节点 {node} 拒绝了令牌已停用或不完整的短信回调',
+  },
+  'alarm.smsCallbackToken.next': {
+    en: 'Patients’ replies may be lost. Check both callback URLs at the provider, or remove them if replies are fetched.',
+    zh: '患者的回复可能正在丢失。请核对服务商处的两个回调地址；如已改为主动拉取，请将其删除。',
+  },
+  'alarm.smsCallbackFailed': {
+    en: 'Node {node} could not store a callback of the SMS provider',
+    zh: '节点 {node} 未能保存短信服务商的回调',
+  },
+  'alarm.smsCallbackFailed.next': {
+    en: 'Look up the error code in the manual, and check the provider’s console for replies that are missing under “SMS”.',
+    zh: '请在手册中查询错误代码，并到服务商控制台核对“短信”页是否缺少回复。',
+  },
+  'alarm.business.smsNoReceipts': {
+    en: 'No receipt has come for the last 20 SMS',
+    zh: '最近 20 条短信均未收到回执',
+  },
+  'alarm.business.smsNoReceipts.next': {
+    en: 'Patients’ replies may not arrive either. Check the provider’s settings and the proxy, and send a test message.',
+    zh: '患者的回复可能同样收不到。请检查服务商的设置和反向代理，并发送测试短信。',
+  },
+  'alarm.business.smsFetchFailing': {
+    en: 'Node {node} cannot fetch SMS replies or receipts',
+    zh: '节点 {node} 无法拉取短信回复或回执',
+  },
+  'alarm.business.smsFetchFailing.next': {
+    en: 'They wait at the provider, including any that report an emergency. Check the firewall, the account’s rights and the queue names.',
+    zh: '回复（含急症求助）正滞留在服务商处。请检查防火墙、账号权限和队列名称。',
+  },
+  'alarm.business.smsRepliesLost': {
+    en: 'Node {node} got no response when it fetched SMS replies',
+    zh: '节点 {node} 拉取短信回复时未收到应答',
+  },
+  'alarm.business.smsRepliesLost.next': {
+    en: 'Tencent Cloud gives each reply only once. Check its console for replies that are missing under “SMS”, and call those patients.',
+    zh: '腾讯云的每条回复只能拉取一次。请到其控制台核对“短信”页是否缺少回复，并致电相关患者。',
   },
   'alarm.business.campaignSmsBlocked': {
     en: 'Node {node} cannot send the SMS of a running campaign',
@@ -359,6 +423,10 @@ export const messages = {
     en: 'Send SMS, including one-time codes, with these settings: {subject}',
     zh: '按以下设置发送短信（含验证码）：{subject}',
   },
+  'approvalAction.smsToken': {
+    en: 'Create a token with which this gateway reports patients’ replies; the approver then takes half of it under “SMS”: {subject}',
+    zh: '为以下网关生成报告患者回复所用的令牌，审批人随后在“短信”页领取后半段：{subject}',
+  },
   'approvalAction.smsWording': {
     en: 'Send many recipients SMS with this text or link: {subject}',
     zh: '向多人发送含以下文字或链接的短信：{subject}',
@@ -368,6 +436,10 @@ export const messages = {
   'audit.smsQueued': { en: 'Queued an SMS notice', zh: '发送短信通知' },
   'audit.smsCallback': { en: 'Reported an SMS reply or receipt', zh: '短信回复或回执回调' },
   'audit.smsTokenMade': { en: 'Created an SMS callback token', zh: '生成短信回调令牌' },
+  'audit.smsTokenHalfRead': {
+    en: 'Took the second half of an SMS callback token',
+    zh: '领取短信回调令牌的后半段',
+  },
   'audit.smsTokensRetired': { en: 'Retired the earlier SMS callback tokens', zh: '停用旧的短信回调令牌' },
   'audit.smsRead': { en: 'Read an SMS', zh: '查看短信内容' },
   'audit.smsCancelled': { en: 'Cancelled an SMS', zh: '取消短信' },

@@ -1,4 +1,5 @@
 /** Routes for the SMS settings, messages and opt-outs. */
+import { maxHeaderSize } from 'node:http';
 import Type from 'typebox';
 import { numberFor, type Actor } from '#appliance/business/base/model/actor.js';
 import { isApiClient, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
@@ -14,6 +15,7 @@ import {
   addCallbackToken,
   cancelMessages,
   countMessages,
+  describeCallbackGateway,
   findNewSmsDestination,
   getMessageText,
   listMessages,
@@ -23,27 +25,28 @@ import {
   retireCallbackTokens,
   saveSmsSettings,
   setOptOut,
+  takeSecondHalf,
 } from '#appliance/business/channels/sms/index.js';
 import { SMS_ABILITIES } from '#appliance/business/channels/sms/model/abilities.js';
 import { smsHints } from '#appliance/business/channels/sms/model/hints.js';
 import { draftSms } from '#appliance/business/channels/sms/model/sms-draft.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import { LoadShedder } from '#cluster/base/load-shedder.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { SMS_PURPOSES, SMS_STATES } from '#cluster/schema/sms-states.js';
 import { SmsSettingsSchema } from '#cluster/schema/sms.js';
-import { withApproval } from '#web-admin/auth/approvals.js';
-import { panelErrors } from '#web-admin/errors.js';
+import { assertSecondPerson, withApproval } from '#web-admin/auth/approvals.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import { CONFIG_BYTES_MAX, IdParams } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { readWebhookBody } from '#web-admin/http/webhook.js';
 import { askEveryNode } from '../../patients/his/business-nodes.js';
 import { auditNumberSearch } from '../../telephony/calls/number-search.js';
+import { CallbackGate } from './callback-gate.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
+import { SMS_APPROVALS } from './model/approvals.js';
 import { SMS_READERS, SMS_SENDERS, SMS_VIEWERS } from './model/roles.js';
 
 const DAY_MINUTES = 1440;
@@ -90,12 +93,14 @@ const NodeStatus = Type.Object({
   ),
 });
 
+/** A reply is cut later. Refusing a long or odd field here would lose it without an alarm. */
+const callbackField = Type.Optional(Type.String({ maxLength: maxHeaderSize }));
 const CallbackQuery = Type.Object({
   token: Type.String({ minLength: 1, maxLength: 100 }),
-  id: Type.Optional(Type.String({ minLength: 1, maxLength: 100 })),
-  status: Type.Optional(Type.String({ minLength: 1, maxLength: 40 })),
-  from: Type.Optional(number),
-  text: Type.Optional(Type.String({ maxLength: 2000 })),
+  id: callbackField,
+  status: callbackField,
+  from: callbackField,
+  text: callbackField,
 });
 const Acknowledgement = Type.Record(
   Type.String(),
@@ -115,29 +120,8 @@ function auditRefusal({ context }: Parts, actor: Actor, action: 'smsQueued' | 's
   };
 }
 
-export function setUp({ context }: Parts) {
-  // A gateway that has moved sends a receipt for every message, so a source is audited once a minute.
-  const audited = { source: '', atMs: 0 };
-  // A reply may be an emergency, so it waits for as long as it takes. Anyone can send requests, so the business process gets a few at a time.
-  const turns = new LoadShedder(context.clock, { callback: { slots: 8, waitMs: Infinity } });
-  const passCallback = async (token: string, source: string, body?: string) => {
-    const release = await turns.enter('callback', source);
-    if (release === undefined) throw panelErrors.PANEL_BUSY({ seconds: 1 });
-    try {
-      return await context.business('smsCallback', { token, source, ...(body !== undefined && { body }) });
-    } catch (error) {
-      const atMs = context.clock.monotonicMs();
-      const isNews = source !== audited.source || atMs - audited.atMs >= MINUTE_MS;
-      if (isOperatingError(error, 'SMS_CALLBACK_SOURCE') && isNews) {
-        Object.assign(audited, { source, atMs });
-        context.audit('', 'smsCallback', source, 'refused', { why: error.code });
-      }
-      throw error;
-    } finally {
-      release();
-    }
-  };
-  return { passCallback };
+export function setUp(parts: Parts) {
+  return { gate: new CallbackGate(parts) };
 }
 
 const route = routeWith<Parts, ReturnType<typeof setUp>>();
@@ -156,10 +140,11 @@ export const routes = {
       callback: Type.Object({
         token: Type.Enum(['none', 'exposed', 'secret']),
         earlierTokens: Type.Integer(),
+        secondHalf: Type.Optional(Type.Enum(['yours', 'waiting'])),
       }),
     }),
     async handle({ context, account }) {
-      const view = await readSmsSettings(context);
+      const view = await readSmsSettings(context, account.accountId);
       if (OPERATOR_ROLES.some((role) => account.roles.includes(role))) return view;
       // A gateway's URL may contain a key.
       return {
@@ -193,13 +178,34 @@ export const routes = {
     },
   }),
   'POST /api/sms/callback-token': route({
-    summary: "Create a token for the provider's callbacks; it is shown once, and the earlier ones stay valid",
+    summary:
+      "Create a token for the provider's callbacks, once approved, and get its first half; earlier ones stay valid",
     access: OPERATOR_ROLES,
-    response: Type.Object({ token: Type.String() }),
-    async handle({ context, account, audit }) {
-      const token = await addCallbackToken(context, account.name);
+    response: Type.Object({ firstHalf: Type.String() }),
+    async handle({ context, identity, account, audit }) {
+      const subject = describeCallbackGateway(await readSmsSettings(context));
+      const firstHalf = await withApproval(
+        identity,
+        account,
+        { kind: 'smsToken', subject },
+        (approverId = '') =>
+          addCallbackToken(context, account.name, { requesterId: account.accountId, approverId }),
+      );
       audit('smsTokenMade');
-      return { token };
+      return { firstHalf };
+    },
+  }),
+  'POST /api/sms/callback-token/second-half': route({
+    summary: 'Get the second half of the callback token that you have approved; it is shown once',
+    access: SMS_APPROVALS.smsToken.approvers,
+    response: Type.Object({ secondHalf: Type.String() }),
+    async handle({ context, identity, account, audit }) {
+      const secondHalf = await takeSecondHalf(context, account, ({ requesterId, approverId }) => {
+        const people = { decision: 'approval', approverId, requesterIds: [requesterId] } as const;
+        assertSecondPerson(identity, { ...people, subject: '', action: 'smsTokenHalfRead' });
+      });
+      audit('smsTokenHalfRead');
+      return { secondHalf };
     },
   }),
   'DELETE /api/sms/callback-token/earlier': route({
@@ -354,10 +360,11 @@ export const routes = {
     summary:
       'For an HTTP gateway: report a reply (from, text and optionally id) or a receipt (id and status)',
     access: 'public',
+    isWebhook: true,
     query: CallbackQuery,
     response: Acknowledgement,
-    handle: ({ passCallback, query: { token, ...fields }, request }) =>
-      passCallback(token, request.ip, JSON.stringify(fields)),
+    handle: ({ gate, query: { token, ...fields }, request }) =>
+      gate.pass(token, request.ip, () => JSON.stringify(fields)),
   }),
   'POST /api/sms/callback': route({
     summary:
@@ -366,10 +373,8 @@ export const routes = {
     isWebhook: true,
     query: CallbackQuery,
     response: Acknowledgement,
-    async handle({ passCallback, query: { token, ...fields }, request: { ip, raw } }) {
-      await passCallback(token, ip);
-      return passCallback(token, ip, (await readWebhookBody(raw)) || JSON.stringify(fields));
-    },
+    handle: ({ gate, query: { token, ...fields }, request: { ip, raw } }) =>
+      gate.pass(token, ip, async () => (await readWebhookBody(raw)) || JSON.stringify(fields)),
   }),
 };
 

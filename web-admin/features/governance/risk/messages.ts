@@ -104,6 +104,14 @@ export const messages = {
     en: 'One number has had 100 requests in a day without the right code, so its owner may need an agent. Look for an attack in the firewall’s log and under Fraud and risk.',
     zh: '某号码一天内被请求 100 次且均未输入正确验证码，机主可能需要转人工。请在防火墙日志和“风险防控”中排查攻击。',
   },
+  'alarm.business.codeGuessingSite': {
+    en: 'The site has had 100 wrong SMS codes in a day, so new codes have ten digits',
+    zh: '全院一天内短信验证码已输错 100 次，新验证码改为 10 位',
+  },
+  'alarm.business.codeGuessingSite.next': {
+    en: 'Look for an attack in the firewall’s log and under Fraud and risk. With Aliyun or Tencent Cloud, patients need an agent unless the SMS template “long-code” exists.',
+    zh: '请在防火墙日志和“风险防控”中排查攻击。使用阿里云或腾讯云时，如未添加短信模板 long-code，患者须转人工。',
+  },
   'risk.packs': { en: 'Rule packs', zh: '规则包' },
   'risk.trend': { en: 'Events per day in the last 30 days', zh: '近 30 天每日风险事件数' },
   'riskGroup.callers': { en: 'Callers', zh: '来电号码' },

@@ -9,6 +9,7 @@ const SITE_WIDE: readonly string[] = [
   'chatCodeBudget',
   'chatCodeSource',
   'codeGuessing',
+  'codeGuessingSite',
   'hisBacklog',
   'hisDeadLetters',
   'hisMassChange',
@@ -16,6 +17,7 @@ const SITE_WIDE: readonly string[] = [
   'hisUnindexed',
   'phoneCodeBudget',
   'phoneCodeSource',
+  'smsNoReceipts',
   'surgeRunning',
 ];
 

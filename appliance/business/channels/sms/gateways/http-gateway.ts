@@ -1,6 +1,13 @@
 /** Sends through a provider that takes one HTTP request for each message, and reads its callbacks. */
 import { randomUUID } from 'node:crypto';
-import { failureOf, findJsonBody, HttpError, sendHttp, type HttpRequest } from '#cluster/outbound/http.js';
+import {
+  failureOf,
+  findJsonBody,
+  HttpError,
+  sendHttp,
+  type HttpRequest,
+  type HttpResponse,
+} from '#cluster/outbound/http.js';
 import { PROVIDERS } from '../model/providers.js';
 import type { SmsContent } from '../model/sms-draft.js';
 import {
@@ -13,22 +20,44 @@ import {
 } from './sms-gateway.js';
 
 /** The simple members of a JSON object or a form, as text. */
-type Fields = Readonly<Partial<Record<string, string>>>;
+export type Fields = Readonly<Partial<Record<string, string>>>;
 
-interface HttpMessage extends Account {
+export interface HttpMessage extends Account {
   readonly id: string;
   readonly content: SmsContent;
   readonly nonce: string;
   readonly wallMs: number;
 }
 
-/** The functions are pure. */
+export type QueueName = 'replies' | 'receipts';
+
+export interface QueueClient extends Pick<GatewayOptions, 'settings' | 'clock'> {
+  /** @param isAbortable Nothing is lost if the process stops without the response. @throws HttpError */
+  readonly send: (request: Omit<HttpRequest, 'signal'>, isAbortable?: boolean) => Promise<HttpResponse>;
+}
+
+export interface FetchedBatch {
+  readonly events: readonly InboundEvent[];
+  /** Tells the provider that they are stored. */
+  readonly confirm?: () => Promise<void>;
+}
+
+export interface ProviderQueue {
+  /** The provider forgets an entry as soon as it has been fetched. */
+  readonly isDestructive: boolean;
+  /** @throws An error whose message has only codes and addresses. */
+  fetch(): Promise<FetchedBatch>;
+}
+
+/** Except for `openQueue`, the functions are pure. */
 export interface HttpProvider {
   planRequest(message: HttpMessage): Omit<HttpRequest, 'signal'>;
   /** @returns Undefined if the body says nothing about the message. The HTTP status then decides. */
   readResponse(body: string, status: number, message: HttpMessage): SubmitResult | undefined;
   /** Reads one entry of a callback. */
-  readEvent(fields: Fields): InboundEvent;
+  readonly readEvent: (fields: Fields) => InboundEvent;
+  /** For a provider from which replies and receipts can be fetched. @returns Undefined if the account has no such queue. */
+  readonly openQueue?: (name: QueueName, client: QueueClient) => ProviderQueue | undefined;
   /** The response without which the provider repeats a callback. */
   readonly acknowledgement: Readonly<Record<string, string | number | boolean>>;
 }

@@ -1,12 +1,14 @@
 /** What an SMS connection can do, and how a text is fitted to it. Pure. */
 import { fillVariables } from '#cluster/rules/sms/model/sms-text.js';
 import type { SmsSettings } from '#cluster/schema/sms.js';
-import { PROVIDERS, usesCallbacks } from './providers.js';
+import { PROVIDERS, takesCallbacks } from './providers.js';
 
 /** The template of free text. */
 export const TEXT_TEMPLATE = { id: 'text', name: '自由文本 Free text', text: '{text}' };
 /** Templates with these IDs replace Wardline's own wording. */
 export const CODE_TEMPLATE = 'identity-code';
+/** A cloud provider's template for verification codes takes at most six digits, so a long code needs one for notices. */
+export const LONG_CODE_TEMPLATE = 'long-code';
 export const CHANGE_TEMPLATE = 'appointment-change';
 /** Its variables are `date` and `time`. */
 export const NOTICE_TEMPLATE = 'clinic-cancellation';
@@ -21,6 +23,7 @@ export const SMS_ABILITIES = [
   'freeText',
   'emergencyAdvice',
   'codes',
+  'longCodes',
   'changes',
   'clinicNotices',
 ] as const;
@@ -76,7 +79,7 @@ export function findApproved({ templates }: SmsSettings, text: string) {
 /** @param acceptsCallbacks Whether a token exists that some address may use. */
 export function listAbilities(settings: SmsSettings, acceptsCallbacks: boolean): readonly SmsAbility[] {
   const { gateway, templates } = settings;
-  const receipts = acceptsCallbacks || !usesCallbacks(gateway.kind);
+  const receipts = acceptsCallbacks || !takesCallbacks(gateway);
   const replies = receipts && gateway.isOneWay !== true;
   const find = (id: string) => templates.find((one) => one.id === id);
   const canSend = (id: string): boolean =>
@@ -91,6 +94,8 @@ export function listAbilities(settings: SmsSettings, acceptsCallbacks: boolean):
     freeText,
     emergencyAdvice: replies && (freeText || findApproved(settings, EMERGENCY_ADVICE) !== undefined),
     codes: canSend(CODE_TEMPLATE),
+    longCodes:
+      PROVIDERS[gateway.kind].needsTemplates !== true || find(LONG_CODE_TEMPLATE)?.providerId !== undefined,
     changes: canSend(CHANGE_TEMPLATE),
     clinicNotices: canSend(NOTICE_TEMPLATE) && (replies || !asksForReply(noticeText)),
   };

@@ -9,6 +9,8 @@ interface ProviderTraits {
   readonly optional: readonly GatewayField[];
   /** How receipts and replies arrive. */
   readonly inbound: 'session' | 'callback';
+  /** The fields for fetching them instead, if the provider allows that. */
+  readonly queueFields?: readonly GatewayField[];
   /** It sends only a sender name and templates that it has approved. */
   readonly needsTemplates?: true;
   readonly accountLengthMax?: number;
@@ -28,6 +30,7 @@ export const PROVIDERS: Readonly<Record<ProviderKind, ProviderTraits>> = {
     required: ['account', 'secret'],
     optional: ['url', 'callbackSources'],
     inbound: 'callback',
+    queueFields: ['replyQueue', 'receiptQueue'],
     needsTemplates: true,
   },
   tencent: {
@@ -35,6 +38,7 @@ export const PROVIDERS: Readonly<Record<ProviderKind, ProviderTraits>> = {
     required: ['account', 'secret', 'appId', 'region'],
     optional: ['url', 'callbackSources'],
     inbound: 'callback',
+    queueFields: [],
     needsTemplates: true,
   },
   mas: {
@@ -69,3 +73,11 @@ export const PROVIDERS: Readonly<Record<ProviderKind, ProviderTraits>> = {
 };
 
 export const usesCallbacks = (kind: ProviderKind): boolean => PROVIDERS[kind].inbound === 'callback';
+
+type Inbound = Pick<SmsGatewaySettings, 'kind' | 'isFetched'>;
+
+export const isFetching = ({ kind, isFetched }: Inbound): boolean =>
+  isFetched === true && PROVIDERS[kind].queueFields !== undefined;
+
+export const takesCallbacks = (gateway: Inbound): boolean =>
+  usesCallbacks(gateway.kind) && !isFetching(gateway);

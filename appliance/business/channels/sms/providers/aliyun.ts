@@ -1,36 +1,75 @@
-/** Aliyun: SendSms with "signature method V3", and the HTTP batch push of SmsReport and SmsUp. */
+/** Aliyun: SendSms with "signature method V3", and SmsReport and SmsUp from their queues or by HTTP batch push. */
+import { randomUUID } from 'node:crypto';
 import { sha256Of } from '#cluster/base/sha256.js';
-import { findJsonBody } from '#cluster/outbound/http.js';
-import { fieldsOf, type HttpProvider } from '../gateways/http-gateway.js';
+import { findJsonBody, type HttpRequest } from '#cluster/outbound/http.js';
+import { fieldsOf, type HttpMessage, type HttpProvider } from '../gateways/http-gateway.js';
 import { hashRequest, hmac } from '../gateways/request-signing.js';
 import { DELIVERED, gatewayNumber, safeCode } from '../gateways/sms-gateway.js';
+import { AliyunQueue } from './aliyun-queue.js';
 
 /** These errors concern the account or its rate, so the message waits. */
 const NOT_PROCESSED =
   /^(Throttling|InvalidAccessKeyId|SignatureDoesNotMatch|InvalidTimeStamp|isp\.RAM_PERMISSION_DENY|isv\.(AMOUNT_NOT_ENOUGH|OUT_OF_SERVICE|ACCOUNT_))/;
 
+/** The queues of all SMS customers are under this account of Aliyun's. */
+const QUEUE_URL = 'https://1943695596114318.mns.cn-hangzhou.aliyuncs.com';
+
+function planAction(
+  action: string,
+  endpoint: string,
+  params: Readonly<Record<string, string>>,
+  { settings, nonce, wallMs }: Pick<HttpMessage, 'settings' | 'nonce' | 'wallMs'>,
+): Omit<HttpRequest, 'signal'> {
+  const url = new URL('/', endpoint);
+  const body = new URLSearchParams(params).toString();
+  const headers = {
+    'content-type': 'application/x-www-form-urlencoded',
+    host: url.host,
+    'x-acs-action': action,
+    'x-acs-content-sha256': sha256Of(body),
+    'x-acs-date': new Date(wallMs).toISOString().replace(/\.\d+/, ''),
+    'x-acs-signature-nonce': nonce,
+    'x-acs-version': '2017-05-25',
+  };
+  const signed = hmac(settings.secret ?? '', `ACS3-HMAC-SHA256\n${hashRequest(url, headers, body)}`);
+  const names = Object.keys(headers).join(';');
+  const authorization = `ACS3-HMAC-SHA256 Credential=${settings.account ?? ''},SignedHeaders=${names},Signature=${signed.toString('hex')}`;
+  return { method: 'POST', url, headers: { ...headers, authorization }, body };
+}
+
 export const ALIYUN: HttpProvider = {
-  planRequest({ settings, signature = '', content, nonce, wallMs }) {
-    const url = new URL('/', settings.url ?? 'https://dysmsapi.aliyuncs.com');
-    const body = new URLSearchParams({
+  planRequest(message) {
+    const { settings, signature = '', content } = message;
+    const params = {
       PhoneNumbers: gatewayNumber(content.number, '86'),
       SignName: signature,
       TemplateCode: content.providerId ?? '',
       TemplateParam: JSON.stringify(content.values ?? {}),
-    }).toString();
-    const headers = {
-      'content-type': 'application/x-www-form-urlencoded',
-      host: url.host,
-      'x-acs-action': 'SendSms',
-      'x-acs-content-sha256': sha256Of(body),
-      'x-acs-date': new Date(wallMs).toISOString().replace(/\.\d+/, ''),
-      'x-acs-signature-nonce': nonce,
-      'x-acs-version': '2017-05-25',
     };
-    const signed = hmac(settings.secret ?? '', `ACS3-HMAC-SHA256\n${hashRequest(url, headers, body)}`);
-    const names = Object.keys(headers).join(';');
-    const authorization = `ACS3-HMAC-SHA256 Credential=${settings.account ?? ''},SignedHeaders=${names},Signature=${signed.toString('hex')}`;
-    return { method: 'POST', url, headers: { ...headers, authorization }, body };
+    return planAction('SendSms', settings.url ?? 'https://dysmsapi.aliyuncs.com', params, message);
+  },
+
+  openQueue(name, client) {
+    const { settings, clock } = client;
+    const [type, queue] =
+      name === 'replies' ? ['SmsUp', settings.replyQueue] : ['SmsReport', settings.receiptQueue];
+    if (queue === undefined) return undefined;
+    // An address that is not Aliyun's own replaces all three of its endpoints.
+    const relay = /^https?:\/\/[^/]+\.aliyuncs\.com(?:[:/]|$)/.test(settings.url ?? '')
+      ? undefined
+      : settings.url;
+    return new AliyunQueue({
+      ...client,
+      url: new URL(`/queues/${queue}/messages`, relay ?? QUEUE_URL),
+      readEvent: ALIYUN.readEvent,
+      planLogin: () =>
+        planAction(
+          'QueryTokenForMnsQueue',
+          relay ?? 'https://dybaseapi.aliyuncs.com',
+          { MessageType: type, QueueName: queue },
+          { settings, nonce: randomUUID(), wallMs: clock.wallMs() },
+        ),
+    });
   },
 
   readResponse(body, status, { id }) {

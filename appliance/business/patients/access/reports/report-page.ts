@@ -10,7 +10,7 @@ const zh = {
   birth: '就诊人的出生日期（如 19800517）',
   sendCode: '发送验证码',
   codeSent: '请输入短信中的验证码。如未收到新短信，请使用最近一条验证码。',
-  code: '6 位验证码',
+  code: '短信验证码',
   next: '继续',
   restart: '重新核实身份',
   retry: '重试',
@@ -44,7 +44,7 @@ const en: typeof zh = {
   birth: "The patient's date of birth, such as 19800517",
   sendCode: 'Send the code',
   codeSent: 'Enter the code from the text message. If no new message arrives, use the latest code.',
-  code: 'Six-digit code',
+  code: 'SMS code',
   next: 'Continue',
   restart: 'Start again',
   retry: 'Try again',
@@ -122,7 +122,7 @@ function renderContent(page: ReportPage, words: Words): string {
       return `<p>${words.identify}</p><form method="post" autocomplete="off">
 <label>${words.birth}<input name="birth" required inputmode="numeric" maxlength="20"></label><button>${words.sendCode}</button></form>`;
     case 'code': {
-      const fields = `<label>${words.code}<input name="code" required pattern="[0-9]{6}" inputmode="numeric" autocomplete="one-time-code"></label><button>${words.next}</button>`;
+      const fields = `<label>${words.code}<input name="code" required pattern="[0-9]{6,10}" inputmode="numeric" autocomplete="one-time-code"></label><button>${words.next}</button>`;
       return `<p>${words.codeSent}</p>${formOf(page.session, fields)}${formOf('', `<button class="plain">${words.restart}</button>`)}`;
     }
     case 'retry':

@@ -65,7 +65,7 @@ export class ReportVisits {
     if (code === null || !(await identity.hasCheck(callId))) return { step: 'identify' };
     const { outcome } = await identity.enterCode(callId, 'page', digitsOf(code));
     if (outcome === 'verified') return this.#show(visit, null);
-    return outcome === 'wrong'
+    return outcome === 'wrong' || outcome === 'incomplete'
       ? { step: 'code', session, problem: 'wrongCode' }
       : { step: 'identify', problem: 'codeEnded' };
   }

@@ -1,8 +1,8 @@
 /** The token with which an HTTP gateway reports replies and receipts. */
-import { App, Space, Typography } from 'antd';
+import { App, Button, Space, Typography } from 'antd';
 import type { ReactNode } from 'react';
 import type { SmsSettingsView } from '#appliance/business/channels/sms/schemas.ts';
-import { useAction } from '#web-admin/ui/actions.tsx';
+import { useAction, useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
@@ -26,6 +26,44 @@ function LastUses(): ReactNode {
   });
 }
 
+/** Returns a function that shows one person's part of the callback URL. */
+function useShowPart(): (part: string, help: string) => void {
+  const { t } = useTranslator();
+  const { modal } = App.useApp();
+  return (part, help) =>
+    void modal.success({
+      title: t('sms.callback'),
+      content: (
+        <>
+          <Typography.Paragraph copyable className="key">
+            {part}
+          </Typography.Paragraph>
+          <p>{help}</p>
+        </>
+      ),
+    });
+}
+
+/** For the approver of the newest token. */
+export function SecondHalf({ done }: { readonly done: () => void }): ReactNode {
+  const { t } = useTranslator();
+  const { send } = useAction();
+  const showPart = useShowPart();
+  const show = ({ secondHalf }: { readonly secondHalf: string }): void => {
+    done();
+    showPart(secondHalf, t('smsToken.secondHelp'));
+  };
+  return (
+    <Button
+      type="primary"
+      className="gap-below"
+      onClick={() => send(() => callApi('POST /api/sms/callback-token/second-half'), show)}
+    >
+      {t('smsToken.takeHalf')}
+    </Button>
+  );
+}
+
 /** @param done Called after a change, which makes a new version of the settings. */
 export function CallbackToken(props: {
   readonly view: SmsSettingsView;
@@ -33,25 +71,16 @@ export function CallbackToken(props: {
 }): ReactNode {
   const { view, done } = props;
   const { t } = useTranslator();
-  const { modal } = App.useApp();
-  const { send } = useAction();
-  const show = ({ token }: { readonly token: string }): void => {
+  const { send, notice } = useSubmission();
+  const showPart = useShowPart();
+  const show = ({ firstHalf }: { readonly firstHalf: string }): void => {
     done();
-    void modal.success({
-      title: t('sms.callback'),
-      content: (
-        <>
-          <Typography.Paragraph copyable className="key">
-            {`${window.location.origin}/api/sms/callback?token=${token}`}
-          </Typography.Paragraph>
-          <p>{t('smsToken.help')}</p>
-        </>
-      ),
-    });
+    showPart(`${window.location.origin}/api/sms/callback?token=${firstHalf}`, t('smsToken.help'));
   };
   return (
     <>
       <LastUses />
+      {notice}
       <Space className="gap-below">
         <ConfirmButton
           label={t(view.callback.token === 'none' ? 'smsToken.make' : 'smsToken.replace')}

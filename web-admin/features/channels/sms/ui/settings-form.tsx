@@ -3,8 +3,9 @@ import { useQueryClient } from '@tanstack/react-query';
 import { Button, Form, Input, InputNumber, Row, Select, Space, Switch } from 'antd';
 import { useState, type ReactNode } from 'react';
 import {
+  isFetching,
   PROVIDERS,
-  usesCallbacks,
+  takesCallbacks,
   type GatewayField,
   type ProviderKind,
 } from '#appliance/business/channels/sms/model/providers.ts';
@@ -41,17 +42,24 @@ function inputOf(field: GatewayField, kind: ProviderKind): ReactNode {
 
 function GatewayFields({
   kind,
+  isFetched,
   view,
 }: {
   readonly kind: ProviderKind;
+  readonly isFetched: boolean;
   readonly view: SmsSettingsView;
 }): ReactNode {
   const t = useTexts();
+  const { required, optional, queueFields } = PROVIDERS[kind];
+  const rest = isFetching({ kind, isFetched })
+    ? [...(queueFields ?? []), ...optional.filter((field) => field !== 'callbackSources')]
+    : optional;
   return (
     <>
       <Notice type="info" title={t(`smsKindHelp.${kind}`)} />
+      {queueFields && <SwitchField name={['gateway', 'isFetched']} label={t('smsField.isFetched')} />}
       <Row gutter={16}>
-        {[...PROVIDERS[kind].required, ...PROVIDERS[kind].optional].map((field) => (
+        {[...required, ...rest].map((field) => (
           <Field
             key={field}
             span={WIDE.includes(field) ? 24 : 6}
@@ -137,6 +145,7 @@ export function SettingsForm({ view }: { readonly view: SmsSettingsView }): Reac
   const [isTesting, setTesting] = useState(false);
   const kind =
     (Form.useWatch(['gateway', 'kind'], form) as ProviderKind | undefined) ?? view.settings.gateway.kind;
+  const isFetched = Form.useWatch(['gateway', 'isFetched'], form) === true;
   const reload = () => client.invalidateQueries({ queryKey: ['sms'] });
   const save = async (values: SmsSettings, version: number) => {
     const saved = await callApi('POST /api/sms/settings', { body: { ...withoutBlanks(values), version } });
@@ -173,9 +182,9 @@ export function SettingsForm({ view }: { readonly view: SmsSettingsView }): Reac
           <IntegerField name="perSecond" label={t('sms.perSecond')} />
           <IntegerField name="perNumberPerDay" label={t('sms.perNumberPerDay')} />
         </Space>
-        <GatewayFields kind={kind} view={view} />
+        <GatewayFields kind={kind} isFetched={isFetched} view={view} />
         <SwitchField name={['gateway', 'isOneWay']} label={t('smsField.isOneWay')} />
-        {usesCallbacks(kind) && kind === view.settings.gateway.kind && (
+        {takesCallbacks({ kind, isFetched }) && kind === view.settings.gateway.kind && (
           <CallbackToken view={view} done={() => void reload()} />
         )}
         <h2>{t('sms.reach')}</h2>

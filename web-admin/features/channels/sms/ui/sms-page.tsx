@@ -9,7 +9,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { Abilities } from './abilities.tsx';
-import { SmsTasks } from './callback-token.tsx';
+import { SecondHalf, SmsTasks } from './callback-token.tsx';
 import { MessageList, REFRESH_MS } from './message-list.tsx';
 import { OptOuts } from './opt-outs.tsx';
 import { SettingsForm } from './settings-form.tsx';
@@ -76,6 +76,7 @@ export default function SmsPage(): ReactNode {
           <>
             {view.settings.isEnabled ? <Status /> : <Alert type="info" showIcon title={t('sms.disabled')} />}
             {hasRole(account, ...OPERATOR_ROLES) && <SmsTasks view={view} />}
+            {view.callback.secondHalf === 'yours' && <SecondHalf done={() => void query.refetch()} />}
             <Tabs
               items={[
                 {

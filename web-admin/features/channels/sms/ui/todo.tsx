@@ -4,15 +4,18 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { QueryTodo, TODO_REFRESH_MS } from '#web-admin/ui/todo.tsx';
+import { SMS_APPROVALS } from '../model/approvals.ts';
 import { listSmsTasks } from '../model/tasks.ts';
 
 export function SmsTodo(): ReactNode {
   const t = useTexts();
   const isOperator = useHasRole(...OPERATOR_ROLES);
+  const isConcerned = useHasRole(...OPERATOR_ROLES, ...SMS_APPROVALS.smsToken.approvers);
   const query = useApi('GET /api/sms/settings', {
-    enabled: isOperator,
+    enabled: isConcerned,
     refetchInterval: TODO_REFRESH_MS,
-    select: (view) => listSmsTasks(view).length,
+    select: (view) =>
+      (isOperator ? listSmsTasks(view).length : 0) + Number(view.callback.secondHalf === 'yours'),
   });
-  return isOperator && <QueryTodo path="sms" text={t('sms.todo')} query={query} />;
+  return isConcerned && <QueryTodo path="sms" text={t('sms.todo')} query={query} />;
 }

@@ -30,9 +30,9 @@ function open(outcome = 'verified') {
     clock: new FakeClock({ wallMs: NOW_MS }),
     codes: {
       findMobileNumber: (typed: string) => Promise.resolve(typed === '13800138000' ? phone : undefined),
-      admit: ({ source }: { source: string }) => Promise.resolve(source !== '2001:db8:1'),
-      accepts: (key: string, code: string, entered: string) =>
-        Promise.resolve(key === 'sent' && entered === code),
+      admit: ({ source }: { source: string }) => Promise.resolve(source === '2001:db8:1' ? undefined : 6),
+      check: (key: string, entered: string) =>
+        Promise.resolve(key === 'sent' && entered === CODE.code ? 'right' : 'wrong'),
       markUsed: () => Promise.resolve(),
     },
     selfService: {

@@ -31,7 +31,12 @@ async function open(
   t: TestContext,
   isPatientsNumber: ConstructorParameters<typeof OneTimeCodes>[2] = () => Promise.resolve(true),
 ) {
-  const context = await openTableContext(t, ['sms_messages', 'code_requests', 'config_versions']);
+  const context = await openTableContext(t, [
+    'sms_messages',
+    'code_requests',
+    'code_guesses',
+    'config_versions',
+  ]);
   const { store, dataKey, clock } = context;
   const insert = (keys: readonly string[], number: string, purpose = 'code', state = 'waiting') =>
     store.write([
@@ -44,9 +49,12 @@ async function open(
         JSON.stringify(keys.map(smsIdOf)),
       ],
     ]);
-  const queued: { purpose: string; messages: [{ key: string; number: string }] }[] = [];
+  const queued: { purpose: string; messages: [{ key: string; number: string; templateId?: string }] }[] = [];
   const sms = {
     status: { health: 'down' },
+    hasLongCodes: true,
+    can: (): boolean => sms.hasLongCodes,
+    getTemplate: () => '{code}',
     isBarredCountry: (number: string) => number.startsWith('+7'),
     queue(batch: (typeof queued)[number]) {
       queued.push(batch);
@@ -60,12 +68,13 @@ async function open(
     await Promise.all(Array.from({ length: 7 }, ask));
     return queued.length - before;
   };
-  const admit = (
+  const admit = async (
     source: string,
     number: string,
     key: string = randomUUID(),
     channel: 'chat' | 'caller' = 'chat',
-  ) => codes.admit({ key, channel, source, number });
+  ) => (await codes.admit({ key, channel, source, number })) !== undefined;
+  const accepts = async (key: string, code: string) => (await codes.check(key, code)) === 'right';
   /** Returns a request that has been admitted, from a source of its own. */
   const admitted = async (phone = PHONE, code = '400997') => {
     const request = { ...requestOf(phone), code };
@@ -80,7 +89,20 @@ async function open(
   /** Adds requests to the chat's budget, each from another source and for another number. */
   const fill = (count: number) => store.write([[FILL, clock.wallMs(), JSON.stringify(keysOf(count))]]);
   const setState = (state: string) => store.write([['UPDATE sms_messages SET state = ?', state]]);
-  return { ...context, codes, sms, queued, insert, countAccepted, admit, admitted, deliver, fill, setState };
+  return {
+    ...context,
+    codes,
+    sms,
+    queued,
+    insert,
+    countAccepted,
+    admit,
+    accepts,
+    admitted,
+    deliver,
+    fill,
+    setState,
+  };
 }
 
 spec('the budgets of one-time codes', (it) => {
@@ -124,24 +146,86 @@ spec('the budgets of one-time codes', (it) => {
   });
 
   it("accept a phone's last code in 100 requests a day, and never for another phone", async (t) => {
-    const { codes, store, deliver, fill, setState } = await open(t);
-    for (const code of ['1', '2', '3']) await deliver(PHONE, code);
+    const { codes, store, accepts, deliver, fill, setState } = await open(t);
+    for (const code of ['111111', '222222', '333333']) await deliver(PHONE, code);
     await fill(96);
     await store.write([
       [
         "UPDATE code_requests SET code_id = '', phone_key = (SELECT MAX(phone_key) FROM code_requests) WHERE code_id IS NULL",
       ],
     ]);
-    const [last, late, other] = [await deliver(), await deliver(), await deliver(OTHER, '4')];
+    const [last, late, other] = [await deliver(), await deliver(), await deliver(OTHER, '444444')];
     await setState('sent');
-    assert.equal([await codes.accepts(last, '', '3'), await codes.accepts(late, '', '3')], [true, false]);
+    assert.equal([await accepts(last, '333333'), await accepts(late, '333333')], [true, false]);
     assert.equal(codes.alarms, [{ code: 'codeGuessing', detail: '' }]);
     await store.write([['UPDATE code_requests SET code_id = ?', smsIdOf(other)]]);
-    assert.not(await codes.accepts(last, '', '4'));
+    assert.not(await accepts(last, '444444'));
     await store.write([
       ['UPDATE code_requests SET sealed = (SELECT sealed FROM code_requests WHERE id = code_id)'],
     ]);
-    assert.not(await codes.accepts(last, '', '4'));
+    assert.not(await accepts(last, '444444'));
+  });
+});
+
+spec("the site's budget of wrong codes", (it) => {
+  const guess = async ({ codes }: Awaited<ReturnType<typeof open>>, count: number, code = '000000') =>
+    (await Promise.all(keysOf(count).map((key) => codes.admitGuess(key, code)))).filter(Boolean).length;
+
+  it('makes new codes long from the 100th wrong short one, for a day, and raises an alarm', async (t) => {
+    const scene = await open(t);
+    const { codes, clock, sms, queued, deliver } = scene;
+    const admit = () =>
+      codes.admit({ key: randomUUID(), channel: 'caller', source: undefined, number: PHONE });
+    await guess(scene, 99);
+    await guess(scene, 5, '0000000000');
+    assert.equal([await codes.findDigits(), await admit(), codes.alarms], [6, 6, []]);
+    await guess(scene, 1);
+    assert.equal(codes.alarms, [{ code: 'codeGuessingSite', detail: '' }]);
+    await clock.advance(86_399_999);
+    assert.equal([await codes.findDigits(), await admit(), codes.alarms.length], [10, 10, 1]);
+    await deliver(PHONE, '1234567890');
+    assert.is(queued[0]?.messages[0].templateId, 'long-code');
+    sms.hasLongCodes = false;
+    assert.equal([await codes.findDigits(), await admit()], [undefined, undefined]);
+    await clock.advance(1);
+    assert.equal([await codes.findDigits(), await admit()], [6, 6]);
+  });
+
+  it('compares 200 short codes a day, also at once, and long ones without that limit', async (t) => {
+    const scene = await open(t);
+    const { codes, deliver, setState } = scene;
+    const short = await deliver();
+    assert.is(await guess(scene, 210), 200);
+    const long = await deliver(PHONE, '1234567890');
+    await setState('sent');
+    assert.equal(
+      [
+        await codes.check(short, '400997'),
+        await codes.check(long, '123456789'),
+        await codes.check(long, '1234567890'),
+      ],
+      ['ended', 'incomplete', 'right'],
+    );
+  });
+
+  it('gives a request three different guesses, and forgets them once its code is used', async (t) => {
+    const scene = await open(t);
+    const { codes, deliver, setState } = scene;
+    const key = await deliver();
+    await setState('sent');
+    await guess(scene, 97);
+    const entered = ['000001', '000001', '000002', '400997', '000003'];
+    assert.equal(await Promise.all(entered.map((code) => codes.check(key, code))), [
+      'wrong',
+      'wrong',
+      'wrong',
+      'right',
+      'ended',
+    ]);
+    assert.is(await codes.findDigits(), 10);
+    await codes.markUsed(key);
+    await guess(scene, 2);
+    assert.is(await codes.findDigits(), 6);
   });
 });
 
@@ -213,25 +297,25 @@ spec('one-time codes', (it) => {
   });
 
   it('count as sent only once the gateway may have them', async (t) => {
-    const { codes, admitted, setState } = await open(t);
+    const { codes, accepts, admitted, setState } = await open(t);
     const request = await admitted();
     await codes.deliver(request);
     const sent = ['sending', 'sent', 'delivered', 'unknown'];
     for (const state of [...sent, 'waiting', 'failed']) {
       await setState(state);
       assert.equal(
-        [await codes.accepts(request.key, '1', '1'), await codes.deliver(request)],
+        [await accepts(request.key, request.code), await codes.deliver(request)],
         [sent.includes(state), state !== 'failed'],
         state,
       );
     }
-    assert.not(await codes.accepts('never queued', '1', '1'));
+    assert.not(await accepts('never queued', request.code));
   });
 
   it('are refused if their request has no row', async (t) => {
-    const { codes, insert } = await open(t);
+    const { accepts, insert } = await open(t);
     await insert(['old'], PHONE, 'code', 'sent');
-    assert.not(await codes.accepts('old', '1', '1'));
+    assert.not(await accepts('old', '400997'));
   });
 
   it('need SMS to be enabled, and a mobile number in an allowed country', async (t) => {

@@ -64,9 +64,11 @@ async function open(
       return Promise.resolve(this.isWorking);
     },
     codes: {
-      admit: () => Promise.resolve(true),
-      accepts: (key: string, code: string, entered: string): Promise<boolean> =>
-        Promise.resolve(sms.isWorking && entered === code && sent.some((one) => one.key === key)),
+      admit: () => Promise.resolve(6),
+      check: (key: string, entered: string): Promise<string> =>
+        Promise.resolve(
+          sms.isWorking && sent.some((one) => one.key === key && one.code === entered) ? 'right' : 'wrong',
+        ),
       markUsed: () => Promise.resolve(),
     },
   };

@@ -82,6 +82,26 @@ spec('the flow interpreter', (it) => {
     }
   });
 
+  it('collects the rest of a long code, also the digits that come while its start is checked', () => {
+    const start = [...VERIFIED, answer('needsCode'), '123456'];
+    const codeOf = (...rest: (string | FlowEvent)[]) => {
+      const { action } = run(FULL, [...start, ...rest]);
+      return action?.kind === 'request' && action.request.kind === 'code' ? action.request.code : undefined;
+    };
+    const incomplete = answer('incomplete');
+    assert.equal(
+      [
+        codeOf('7'),
+        codeOf('7', incomplete, '89'),
+        codeOf('7', incomplete, '890'),
+        codeOf('78901#', incomplete),
+      ],
+      ['123456', undefined, '1234567890', '1234567890'],
+    );
+    assert.match(outcome(FULL, [...start, incomplete, SILENCE]), / ivrInvalid$/);
+    assert.match(outcome(FULL, [...start, incomplete, '7*']), / emergency$/);
+  });
+
   it('skips announcements only for a key that the next menu offers', () => {
     assert.equal(run(FULL, ['2']).entered, ['main', 'identity']);
     assert.is(outcome(FULL, ['7#']), 'welcome greeting');
