@@ -17,7 +17,7 @@ const PROGRAMS = {
   recorder: 'appliance/recorder/main',
   'opus-worker-main': 'appliance/recorder/capture/opus-worker-main',
   business: 'appliance/business/main',
-  'xml-worker-main': 'appliance/business/patients/connectors/mapped/xml-worker-main',
+  'his-worker-main': 'appliance/business/patients/connectors/worker/his-worker-main',
   'signer-main': 'appliance/business/patients/consents/signer/signer-main',
   public: 'appliance/public/main',
   // It runs outside the hospital, and is not a service of a node.
@@ -50,6 +50,7 @@ const SPLIT = [
   'admin',
   'business',
   'calls',
+  'his-worker-main',
   'host',
   'mixer',
   'node',

@@ -286,14 +286,14 @@ export const HIS_CONTRACT = {
     version: optional(integer(0)),
     by: text(200),
   }).returns<InterfaceList>(),
-  /** Validates as `putInterface` does, and describes the destination if a second person must approve it. */
+  /** Validates as `putInterface` does, and describes the changes that a second person must approve. */
   checkInterface: method({ config: anyValue, version: integer(0) }).returns<{
     readonly newDestination: string | null;
   }>(),
   /** @throws HIS_NO_SUCH_INTERFACE */
   removeInterface: method({ id: text(32), by: text(200) }).returns<InterfaceList>(),
   /**
-   * Tests the outbound connection of a config that need not be saved. Saved secrets go only to the saved destination.
+   * Tests the outbound connection of a config that need not be saved. Saved secrets go only with approved settings.
    * @throws CONFIG_INVALID
    */
   testInterface: method({ config: anyValue }).returns<InterfaceTest>(),

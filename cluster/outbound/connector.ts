@@ -46,7 +46,7 @@ export function destinationOf({ hostname, port, protocol }: URL): Destination {
 
 const withoutBrackets = (host: string): string => host.replace(/^\[(.*)\]$/, '$1');
 
-async function resolveWithSystem(name: string): Promise<readonly string[]> {
+export async function resolveWithSystem(name: string): Promise<readonly string[]> {
   return (await lookup(name, { all: true })).map(({ address }) => address);
 }
 

@@ -1,6 +1,6 @@
 /**
- * The records and fields that a mapped interface can supply, and the operations that carry them. The form, its validation,
- * the approval and the reader all follow from these tables. To add a plain field, give it a line with a `type` here, and
+ * The records and fields that a mapped interface can supply, and the operations that carry them. The form, its validation
+ * and the reader all follow from these tables. To add a plain field, give it a line with a `type` here, and
  * a member of the same name in cluster/contracts/patient.ts.
  */
 import type { InterfaceUse, MappedConfig } from './interfaces.js';
@@ -15,8 +15,6 @@ export interface FieldKind {
    */
   readonly type?: 'text' | 'yuan' | 'region';
   readonly isRequired?: boolean;
-  /** It decides who the patient is, or which numbers are theirs, so a second person approves its mapping. */
-  readonly isIdentity?: true;
   /** A HIS may send a code, which the mapping can translate. The text is an example of such a translation. */
   readonly codes?: string;
 }
@@ -49,28 +47,28 @@ const VISIT = {
 
 /** They say whose a record is. his-keys.ts decides which of them a query about one patient needs. */
 const SUBJECT = {
-  patientId: { en: 'Patient ID', zh: '患者 ID', isIdentity: true },
-  patientName: { en: "Patient's name", zh: '患者姓名', isIdentity: true },
+  patientId: { en: 'Patient ID', zh: '患者 ID' },
+  patientName: { en: "Patient's name", zh: '患者姓名' },
 } satisfies Fields;
 const ASKED = {
   ...SUBJECT,
-  patientIdNumber: { en: "Patient's ID card number", zh: '患者身份证号', isIdentity: true },
+  patientIdNumber: { en: "Patient's ID card number", zh: '患者身份证号' },
 } satisfies Fields;
 /** For a list of many patients' records. */
 const OWNER = {
   ...SUBJECT,
   patientId: { ...SUBJECT.patientId, isRequired: true },
-  patientPhones: { en: "Patient's phone numbers", zh: '患者电话', isIdentity: true },
+  patientPhones: { en: "Patient's phone numbers", zh: '患者电话' },
 } satisfies Fields;
 
 const RECORDS = {
   patient: {
     id: OWNER.patientId,
-    phones: { en: 'Phone numbers', zh: '电话号码', isRequired: true, isIdentity: true },
-    name: { en: 'Name', zh: '姓名', isIdentity: true },
-    birthDate: { en: 'Date of birth', zh: '出生日期', isIdentity: true },
-    sex: { en: 'Sex', zh: '性别', isIdentity: true, codes: '0=女, 1=男' },
-    idNumber: { en: 'ID card number', zh: '身份证号', isIdentity: true },
+    phones: { en: 'Phone numbers', zh: '电话号码', isRequired: true },
+    name: { en: 'Name', zh: '姓名' },
+    birthDate: { en: 'Date of birth', zh: '出生日期' },
+    sex: { en: 'Sex', zh: '性别', codes: '0=女, 1=男' },
+    idNumber: { en: 'ID card number', zh: '身份证号' },
     regionCode: { en: 'Region code of the home', zh: '住址行政区划代码', type: 'region' },
     deceased,
     deathDate: { en: 'Date of death', zh: '死亡日期' },
@@ -208,6 +206,9 @@ const MODES: Readonly<Record<MappedConfig['kind'], readonly OperationKind['mode'
   push: ['event'],
 };
 
+/** The result of a connection test of a service whose settings are not approved yet. */
+export const ONLY_CONNECTED = 'connected; no request is sent until the settings are approved';
+
 export const SERVICE_PLACEHOLDERS = ['messageId', 'now', 'action', 'password'];
 export const REPLY_PLACEHOLDERS = ['code', 'problem', 'requestId', 'messageId', 'now'];
 
@@ -229,16 +230,6 @@ export function fieldsOf(name: OperationName): Fields {
   const { record, mode } = OPERATIONS[name];
   if (record === undefined) return {};
   return record in STATUSES ? { ...RECORDS[record], ...(mode === 'query' ? ASKED : OWNER) } : RECORDS[record];
-}
-
-/** These reach patients inside approved SMS templates. */
-const SMS_FIELDS: ReadonlySet<string> = new Set(['departmentName', 'doctor', 'location']);
-
-/** The fields whose mapping needs a second person. Each field of a report decides what its patient may read. */
-export function identityFieldsOf(name: OperationName): readonly string[] {
-  return Object.entries(fieldsOf(name)).flatMap(([field, { isIdentity }]) =>
-    isIdentity === true || SMS_FIELDS.has(field) || OPERATIONS[name].record === 'report' ? field : [],
-  );
 }
 
 /** A record whose code is mapped to `ignored` is left out. */

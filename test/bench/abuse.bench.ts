@@ -1,18 +1,22 @@
 /**
- * Measures what patients notice of three attacks at once: costly SMS replies to reminders, requests for other people's chat
- * codes, and guessed dates of birth. It needs no lab. Both nodes' business features, their public listeners and the attackers
+ * Measures what patients notice of several attacks at once: costly SMS replies to reminders, requests for other people's chat
+ * codes, guessed dates of birth, and costly answers of a HIS.
+ * It needs no lab. Both nodes' business features, their public listeners and the attackers
  * share this process and a real rqlited, so the stall is an upper bound for one node's.
  */
 import { randomUUID } from 'node:crypto';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readChatSettings, saveChatSettings } from '#appliance/business/channels/chat/index.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import type { HisEvent } from '#appliance/business/patients/connectors/his-adapter.js';
 import { ChatClient } from '#ops/tooling/lab/chat/chat-client.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
 import { serveChat } from '#test/support/business/chat-scene.js';
 import { APPOINTMENT } from '#test/support/business/his-scene.js';
 import { warmUpAssistant } from '#test/support/business/warm-up.js';
+import { createContext, createExchange, outcomeOf, serveHttp } from '#test/support/business/web-adapters.js';
+import { HOSTILE_ANSWERS } from '#test/support/his/hostile-answers.js';
 import type { TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { waitFor } from '#test/support/wait.js';
@@ -41,6 +45,7 @@ const WRITE_PAUSE_MS = 1000;
 /** So many honest patients share each address, which may write only that much. */
 const PATIENTS_PER_ADDRESS = 8;
 const COSTLY_REPLY = `${'谢谢你好'.repeat(24)}了`;
+const HIS_DEADLINE_MS = 3000;
 const BIRTH_DATE = '19800517';
 const WAIT = { deadlineMs: 10_000, intervalMs: 5 };
 
@@ -186,18 +191,36 @@ class AttackedSite {
   }
 }
 
+/** Asks one hostile HIS after another, each until its deadline. Returns the number of lookups. */
+async function askHostileSystems(t: TestContext, signal: AbortSignal): Promise<number> {
+  const adapters = await Promise.all(
+    HOSTILE_ANSWERS.map(async ([, configOf, build]) => {
+      const body = Buffer.from(build());
+      return createAdapter(configOf((await serveHttp(t, () => ({ body }))).url), createContext());
+    }),
+  );
+  let count = 0;
+  for (; !signal.aborted; count += 1) {
+    const exchange = createExchange({ signal: AbortSignal.timeout(HIS_DEADLINE_MS) });
+    await outcomeOf(adapters[count % adapters.length]!.findPatients!(numberOf(0), exchange));
+  }
+  return count;
+}
+
 async function measure(context: BenchContext, t: TestContext): Promise<void> {
   const site = await AttackedSite.open(t, context.trials);
   const stop = new AbortController();
   const attacks = Array.from({ length: ATTACKING_ADDRESSES }, (_, index) =>
     site.requestCodes(index, stop.signal),
   );
+  const lookups = askHostileSystems(t, stop.signal);
   const delay = monitorEventLoopDelay({ resolution: 5 });
   delay.enable();
   t.defer(async () => {
     delay.disable();
     stop.abort();
     await Promise.all(attacks);
+    context.log(`lookups at a hostile HIS: ${await lookups}`);
   });
   let refused = 0;
   for (let trial = 0; trial < context.trials && !context.signal.aborted; trial += 1) {

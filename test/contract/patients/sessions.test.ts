@@ -272,8 +272,14 @@ spec('sessions', { deadlineMs: 60_000 }, (it, before) => {
       listed({ status: 2 }),
       listed({ period: '稍后' }),
     ];
-    const sample = async (index: number) =>
-      (await nodes.a.panel('sampleInterface', { config, index, input: 'P1' })).records.map(({ sms }) => sms);
+    const sample = async (index: number) => {
+      const request = { config, index, input: 'P1' };
+      const tried = await nodes.a.panel('sampleInterface', request);
+      const { approval: approved } = tried;
+      const { records } =
+        approved === undefined ? tried : await nodes.a.panel('sampleInterface', { ...request, approved });
+      return records.map(({ sms }) => sms);
+    };
     assert.equal(await sample(2), [smsOf('08:00-08:30（就诊序号##）'), undefined, undefined]);
     assert.equal(await sample(1), [smsOf('08:00-12:00')]);
     await nodes.configure({

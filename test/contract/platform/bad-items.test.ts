@@ -24,6 +24,7 @@ import { query } from '#test/support/store/sample-rows.js';
 import { waitFor } from '#test/support/wait.js';
 
 const PROGRAM = fileURLToPath(new URL('../../support/business/fragile-node-main.js', import.meta.url));
+const FAULTS = new URL('../../support/business/fragile-readers-main.js', import.meta.url).href;
 const HOST = '127.0.0.1';
 const SLOW = { deadlineMs: 120_000, intervalMs: 200 };
 const EMERGENCY = '我爸胸痛，喘不上气';
@@ -46,7 +47,7 @@ async function open(t: TestContext) {
   };
   const start = (): void => {
     child = archiveOutput(
-      spawn(process.execPath, [PROGRAM, String(port), String(hl7Port), folder]),
+      spawn(process.execPath, ['--import', FAULTS, PROGRAM, String(port), String(hl7Port), folder]),
       'business',
     ).on('exit', restart);
   };

@@ -111,7 +111,7 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
     assert.is(await saveInterface({ ...config, ...feedFrom('10.0.0.1') }), 'done');
   });
 
-  it('of kind sql is saved only with the approved account, queries and identity columns', async () => {
+  it('of kind sql is saved only with the approved account, queries and columns', async () => {
     const config = sqlConfig({ engine: 'mysql', host: 'his.example', port: 3306 }, { id: 'views' });
     const [query] = config.operations;
     const withFields = (more: object) => ({
@@ -133,12 +133,9 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
       },
       withFields({ phones: "'13911112222'" }),
       withFields({ birthDate: "'1980-01-01'" }),
+      withFields({ regionCode: 'region' }),
     );
-    assert.match(
-      JSON.stringify(panel.identity.options.cache.approvals),
-      "WHERE id = 'VIP'; id ← id; phones ← phone",
-    );
-    assert.is(await saveInterface({ ...config, ...withFields({ regionCode: 'region' }) }), 'done');
+    assert.match(JSON.stringify(panel.identity.options.cache.approvals), "OR id = 'VIP'");
   });
 
   it('shows patients only the approved fields of reports and appointments', async () => {
@@ -180,24 +177,6 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
     );
   });
 
-  it('gets no saved secret in a sample of a query that is not approved', async (t) => {
-    const his = await serveHttp(t, () => ({ body: [] }));
-    const query = { name: 'listSlots', path: '/slots', itemsPath: '$', fields: { id: 'id', start: 'start' } };
-    const config = { ...httpConfig(his.url, { id: 'sampled' }), operations: [query] };
-    await approveOnly(saveInterface, { ...config, secrets: { authorization: 's3cret' } });
-    for (const path of ['/slots', '/patients'])
-      assert.is(
-        await post('/api/his/sample', { config: { ...config, operations: [{ ...query, path }] }, index: 0 }),
-        'done',
-      );
-    const seen = his.received.map(({ url, headers }) => `${url.pathname} ${headers.authorization}`);
-    assert.equal(
-      seen.filter((one) => !one.startsWith('/ ')),
-      ['/slots s3cret', '/patients undefined'],
-    );
-    assert.is(panel.store.entries.filter(({ action }) => action === 'interfaceSampled').length, 2);
-  });
-
   it('for SMS is saved only as approved, and keeps its secret without a new approval', async () => {
     const gateway = {
       kind: 'http',
@@ -223,14 +202,17 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
 
   it('gets no saved secret in a connection test until it is approved', async (t) => {
     const [his, other] = [await serveHttp(t, () => ({})), await serveHttp(t, () => ({}))];
-    const config = httpConfig(`${his.url}/hospital`, { id: 'tested' });
+    const config = fhirConfig(`${his.url}/hospital`, { id: 'tested', uses: [] });
     await approveOnly(saveInterface, { ...config, secrets: { authorization: 's3cret' } });
     for (const url of [config.url, `${his.url}/tenant`, `${other.url}/other`])
       assert.is(await post('/api/his/test', { config: { ...config, url } }), 'done');
     const seen = [...his.received, ...other.received].map(
       ({ url, headers }) => `${url.pathname} ${headers.authorization}`,
     );
-    assert.equal([...new Set(seen)], ['/hospital s3cret', '/tenant undefined', '/other undefined']);
+    assert.equal(
+      [...new Set(seen)],
+      ['/hospital/metadata s3cret', '/tenant/metadata undefined', '/other/metadata undefined'],
+    );
   });
 
   it('cannot be left through the path of a request', async () => {
@@ -239,7 +221,7 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
     const save = (path: string) => saveInterface({ ...config, requests: [{ id: 'read', path }] });
     for (const path of ['/../tenant', '/a/%2E%2e/.%2e/tenant', '/..\\tenant', '/..;/tenant'])
       assert.is(await save(path), 'CONFIG_INVALID', path);
-    assert.is(await save('/v1.2/queue.json'), 'done');
+    assert.is(await save('/v1.2/queue.json'), WAITS);
   });
 
   it('gets the saved SOAP password only in the approved place', async (t) => {
@@ -249,7 +231,7 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
     const operations = [{ name: 'test', template: '<id>{{password}}</id>' }];
     for (const change of [{ operations }, { envelope: '<e id="{{password}}">{{message}}</e>' }]) {
       assert.is(await post('/api/his/test', { config: { ...config, ...change, uses: [] } }), 'done');
-      assert.not.match(echo.received.at(-1)!.body.toString(), 's3cret');
+      assert.not.match(echo.received.map(({ body }) => String(body)).join(), 's3cret');
       assert.is(await saveInterface({ ...config, ...change }), WAITS);
     }
   });

@@ -236,8 +236,9 @@ spec('the clients of the outbound connector', { deadlineMs: 30_000 }, (it) => {
     );
   });
 
-  it('do not make their own connector, except for the signer, which is given the policy', async (t) => {
+  it('do not make their own connector, except for the HIS worker and the signer, which are given the policy', async (t) => {
     assert.equal(filesWith(/new Connector\b/), [
+      'appliance/business/patients/connectors/worker/his-worker-main.ts',
       'appliance/business/patients/consents/signer/signer-main.ts',
     ]);
     const { port, reached } = await openTrap(t);

@@ -72,6 +72,9 @@ export async function connectHis(
   await ui.field('TLS').uncheck();
   await ui.fill({ 查询语句: views.operations[0]!.template!, 测试患者的电话号码: demoPatient(1).phones[0]! });
   await ui.click('取样预览');
+  await ui.see('此操作须经另一人批准');
+  await approve();
+  await ui.click('取样预览');
   await ui.row(/sfzh/).waitFor();
   await importAndSave(ui, views, '按时段查询出院记录', approve);
   await ui.row(/^预约挂号.*缺少/).waitFor();

@@ -2,7 +2,7 @@
  * A business process with planted faults. It is killed when a reader meets the word "deadly", or the patient index meets the
  * number 13900100666, and a reader throws for the word "faulty".
  *
- *     node fragile-node-main.js <store port> <HL7 port> <folder with data.key>
+ *     node --import fragile-readers-main.js fragile-node-main.js <store port> <HL7 port> <folder with data.key>
  */
 import { composeBusiness } from '#appliance/business/compose.js';
 import { createFeatures } from '#appliance/business/features.js';
@@ -20,13 +20,8 @@ import { inboundOn } from '../his/hl7-peer.js';
 import { connector } from '../loopback-connector.js';
 import { withSettings } from './data-context.js';
 
-// oxlint-disable-next-line typescript/unbound-method -- They are called with their receivers.
-const [{ normalize }, { plan }] = [String.prototype, IndexWriter.prototype];
-String.prototype.normalize = function (this: string, form?: string) {
-  if (this.includes('deadly')) process.kill(process.pid, 'SIGKILL');
-  if (this.includes('faulty')) throw new TypeError('a planted fault');
-  return normalize.call(this, form);
-};
+// oxlint-disable-next-line typescript/unbound-method -- It is called with its receiver.
+const { plan } = IndexWriter.prototype;
 IndexWriter.prototype.plan = function (this: IndexWriter, change, rows) {
   if (JSON.stringify(change.events).includes('13900100666')) process.kill(process.pid, 'SIGKILL');
   return plan.call(this, change, rows);

@@ -21,11 +21,13 @@ export class Hl7Error extends Error {
   readonly condition: keyof typeof CONDITIONS;
   /** A segment or field, such as `PID` or `PID-3`. Empty if the error concerns the whole message. */
   readonly location: string;
+  readonly problem: string;
 
   constructor(condition: keyof typeof CONDITIONS, location: string, problem: string) {
     super(location === '' ? problem : `${location}: ${problem}`);
     this.condition = condition;
     this.location = location;
+    this.problem = problem;
   }
 }
 

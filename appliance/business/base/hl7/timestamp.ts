@@ -6,17 +6,17 @@ const PATTERN = /^(\d{4})(\d\d)(\d\d)(\d\d)?(\d\d)?(?:(\d\d)(?:\.\d{1,6})?)?([+-
 
 /** Converts between instants and timestamps. A timestamp without an offset is in the hospital's time zone. */
 export class Timestamps {
-  readonly #zone: string;
+  readonly timeZone: string;
 
   constructor(timeZone: string) {
-    this.#zone = timeZone;
+    this.timeZone = timeZone;
   }
 
   /** Returns local time with its offset, so that a peer that ignores offsets reads the right time too. */
   format(wallMs: number): string {
-    const aheadMs = zoneOffsetMs(wallMs, this.#zone);
+    const aheadMs = zoneOffsetMs(wallMs, this.timeZone);
     const offset = new Date(Math.abs(aheadMs)).toISOString().slice(11, 16).replace(':', '');
-    return `${dateTimeText(wallMs, this.#zone).replaceAll(/\D/g, '')}${aheadMs < 0 ? '-' : '+'}${offset}`;
+    return `${dateTimeText(wallMs, this.timeZone).replaceAll(/\D/g, '')}${aheadMs < 0 ? '-' : '+'}${offset}`;
   }
 
   /** @returns Wall time in milliseconds, or undefined unless the text is a valid timestamp with at least a day. */
@@ -27,7 +27,7 @@ export class Timestamps {
     const written = `${year}-${month}-${day}T${hour}:${minute}:${second}.000Z`;
     const localMs = Date.parse(written);
     if (Number.isNaN(localMs) || new Date(localMs).toISOString() !== written) return undefined;
-    return offset === undefined ? wallMsOf(localMs, this.#zone) : localMs - offsetMs(offset);
+    return offset === undefined ? wallMsOf(localMs, this.timeZone) : localMs - offsetMs(offset);
   }
 }
 

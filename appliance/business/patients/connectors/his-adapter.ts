@@ -21,6 +21,7 @@ import type {
 import type { Attempts } from '#cluster/jobs/attempts.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import type { Assignment, VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
+import type { PollName } from '#cluster/schema/his-catalogue.js';
 import type { Owner } from '../patient-index/decide-owner.js';
 
 /**
@@ -124,6 +125,8 @@ export type Tally = (kind: InputCount['kind'], name?: string) => void;
 export interface Exchange {
   /** Aborted at the deadline. The adapter then closes its connection and rejects at once, as `notSent` if it can. */
   readonly signal: AbortSignal;
+  /** No caller waits for it. */
+  readonly isPoll?: true;
   /**
    * Adds to the encrypted message log. Call it before sending, and call the returned function with the response. Leave
    * out credentials.
@@ -223,6 +226,8 @@ export interface HisAdapter {
   readonly pollAppointments?: Poll;
   readonly pollEncounters?: Poll;
   readonly pollReports?: Poll;
+  /** Turns what `describe` has returned in a worker thread back into rows. */
+  restoreRows?(name: PollName, descriptions: readonly string[]): readonly PolledRow[];
 
   /** A write resolves only when the HIS has confirmed that it took effect. An accept acknowledgement is not enough. */
   book?(patient: Patient, slot: Slot, exchange: WriteExchange): Promise<Appointment>;

@@ -280,10 +280,22 @@ export class HisFeature implements Feature {
       }),
       putInterface: ({ config, version, by }) => this.#afterChange(configs.put(config, version, by)),
       removeInterface: ({ id, by }) => this.#afterChange(configs.remove(id, by)),
-      testInterface: async ({ config }) => links.test(await configs.complete(config)),
-      sampleInterface: async ({ config, ...request }) => {
-        const { takeSample } = await import('../connectors/mapped/sample.js');
-        return takeSample(await configs.complete(config, request.index), request, this.#context, (visit) =>
+      testInterface: async (request) => {
+        const { config, onlyConnects } = await configs.prepareTest(request.config);
+        return links.test(config, onlyConnects);
+      },
+      sampleInterface: async (request) => {
+        const config = await configs.prepareSample(request);
+        if (typeof config === 'string')
+          return {
+            count: 0,
+            paths: [],
+            records: [],
+            problem: 'a second person must approve it',
+            approval: config,
+          };
+        const { takeSample } = await import('../connectors/mapped/take-sample.js');
+        return takeSample({ ...request, config }, this.#context, (visit) =>
           this.#patientMessages.previewBooking(visit),
         );
       },

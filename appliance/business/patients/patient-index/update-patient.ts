@@ -38,7 +38,7 @@ function readPhones(
   isCallable: (number: string) => boolean = () => true,
 ): readonly string[] | undefined {
   if (written === undefined || written.length === 0) return written;
-  const numbers = written.flatMap((one) => splitPhones(one).numbers);
+  const numbers = written.slice(0, 3 * PHONES_MAX).flatMap((one) => splitPhones(one).numbers);
   if (numbers.length === 0 || (stored.some(isCallable) && !numbers.some(isCallable))) return undefined;
   const masks = [...plainText(written.join()).matchAll(/(\d{3})[*x]{2,8}(\d*)/gi)];
   const masked = stored.filter((number) =>

@@ -418,9 +418,18 @@ export const messages = {
     en: 'Records in the sample: {count}. Texts are masked. Choose the fields below, then try again to see the result.',
     zh: '样本中有 {count} 条记录，文字已脱敏。请在下方选择字段，再次取样即可查看结果。',
   },
-  'mapping.noSample': {
-    en: 'There is no sample. Until a changed address or query is approved, enter the password again to try it.',
-    zh: '取样失败。更改的地址或查询获批之前，须重新填写密码才能取样。',
+  'mapping.noSample': { en: 'There is no sample.', zh: '取样失败。' },
+  'mapping.answer': {
+    en: 'Paste an example answer, to try the mapping as often as you like. Without one the HIS is asked, which a second person may have to approve.',
+    zh: '粘贴一份示例响应，即可反复试用映射。留空则向 HIS 查询，可能需要第二人审批。',
+  },
+  'mapping.rows': {
+    en: 'Paste example rows below a line of column names, with tabs or commas. Without them the database is asked, which a second person may have to approve.',
+    zh: '粘贴示例数据（首行为列名，以制表符或逗号分隔），即可反复试用映射。留空则查询数据库，可能需要第二人审批。',
+  },
+  'interfaces.onlyConnected': {
+    en: 'The address can be reached. The login and the test request can be tried once the settings are approved and saved.',
+    zh: '地址可以连通。设置获批并保存后，才能测试登录和测试请求。',
   },
   'mapping.path': { en: 'Column or path', zh: '列名或路径' },
   'mapping.examples': { en: 'Masked values', zh: '脱敏后的值' },
@@ -916,6 +925,10 @@ export const messages = {
   'approvalAction.hisDestination': {
     en: 'Exchange patient data through the HIS interface {subject}',
     zh: '通过 HIS 接口收发患者数据：{subject}',
+  },
+  'approvalAction.hisSample': {
+    en: 'Take one sample from the HIS. An expression can get around its mask, so approve only plain fields and a test patient: {subject}',
+    zh: '从 HIS 取样一次。表达式可能绕过脱敏，请确认字段均为普通取值，且查询对象为测试患者：{subject}',
   },
   'audit.interfaceSaved': { en: 'Saved a HIS interface', zh: '保存 HIS 接口' },
   'audit.interfaceDeleted': { en: 'Deleted a HIS interface', zh: '删除 HIS 接口' },

@@ -164,7 +164,8 @@ export const routes = {
     },
   }),
   'POST /api/his/sample': route({
-    summary: 'Run one query of a mapping, or read a pushed message, and get the masked result; audited',
+    summary:
+      'Read a pasted answer with a mapping, or ask the HIS, which may need a second person; masked and audited',
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
     body: Type.Object(
@@ -172,13 +173,22 @@ export const routes = {
         config,
         index: Type.Integer({ minimum: 0, description: hints.operationIndex.en }),
         input: Type.Optional(text(SAMPLE_INPUT_LENGTH_MAX, hints.sampleInput.en)),
+        answer: Type.Optional(text(SAMPLE_INPUT_LENGTH_MAX, hints.sampleInput.en)),
       },
       strict,
     ),
     response: Sample,
-    async handle({ parts, context, account, body, audit }) {
+    async handle({ parts, context, identity, account, body, audit }) {
       await checkDestinations(parts, account, addressFieldsOf(body.config));
-      const sample = await admit(context, 'maintainIndex', { actor: account })('sampleInterface', body);
+      const business = admit(context, 'maintainIndex', { actor: account });
+      const tried = await business('sampleInterface', body);
+      const { approval: subject } = tried;
+      const { approval, ...sample } =
+        subject === undefined
+          ? tried
+          : await withApproval(identity, account, { kind: 'hisSample', subject }, () =>
+              business('sampleInterface', { ...body, approved: subject }),
+            );
       const config = body.config as InterfaceConfig;
       const detail = { destination: destinationOf(config), recordsSampled: String(sample.count) };
       audit('interfaceSampled', config.id, detail, sample.problem === null ? 'done' : 'failed');

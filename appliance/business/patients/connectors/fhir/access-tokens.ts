@@ -1,10 +1,10 @@
 /** Obtains and caches access tokens with the OAuth2 client credentials grant (RFC 6749 section 4.4). */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Connector } from '#cluster/outbound/connector.js';
-import { basicAuthorization, findJsonBody } from '#cluster/outbound/http.js';
+import { basicAuthorization } from '#cluster/outbound/http.js';
 import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { HisError, type Exchange } from '../his-adapter.js';
-import { describeResponse, sendToHis } from '../his-request.js';
+import { describeResponse, findHisJson, sendToHis } from '../his-request.js';
 
 type Config = InterfaceOfKind<'fhir'>;
 type Settings = NonNullable<Config['oauth']>;
@@ -63,7 +63,7 @@ export class AccessTokens {
       body: form.toString(),
       signal: exchange.signal,
     });
-    const response = (findJsonBody(body.toString()) ?? {}) as Readonly<Record<string, unknown>>;
+    const response = (findHisJson(body.toString()) ?? {}) as Readonly<Record<string, unknown>>;
     const { access_token: token, expires_in: lifetime, error } = response;
     const code = typeof error === 'string' && /^[a-z_]{1,40}$/.test(error) ? error : 'without a token';
     const isIssued = status === 200 && typeof token === 'string' && /^[!-~]+$/.test(token);

@@ -3,16 +3,10 @@ import { randomUUID } from 'node:crypto';
 import type { Clock } from '#cluster/base/clock.js';
 import { fieldsOf } from '#cluster/base/json.js';
 import type { Connector } from '#cluster/outbound/connector.js';
-import {
-  failureOf,
-  findJsonBody,
-  isSuccess,
-  type HttpRequest,
-  type HttpResponse,
-} from '#cluster/outbound/http.js';
+import { failureOf, isSuccess, type HttpRequest, type HttpResponse } from '#cluster/outbound/http.js';
 import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { HisError, type Exchange } from '../his-adapter.js';
-import { describeResponse, sendToHis } from '../his-request.js';
+import { describeResponse, findHisJson, sendToHis } from '../his-request.js';
 import { present } from '../records.js';
 import { AccessTokens } from './access-tokens.js';
 import {
@@ -244,7 +238,7 @@ export class FhirClient {
       this.#tokens.forget();
       response = await this.#sendOnce(interaction, exchange);
     }
-    const json = findJsonBody(response.body.toString());
+    const json = findHisJson(response.body.toString());
     if (isSuccess(response.status)) return { json, response };
     throw new FhirStatusError(`${interaction.method} ${interaction.name}`, response.status, json);
   }

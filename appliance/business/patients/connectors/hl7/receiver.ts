@@ -6,19 +6,19 @@ import type { ReviewReason } from '#cluster/contracts/his-review.js';
 import { buildReply, type Refusal } from '../../../base/hl7/acknowledgement.js';
 import { withoutAttachments } from '../../../base/hl7/attachments.js';
 import {
-  decodeMessage,
   decodeText,
   encodeText,
   readEnvelope,
   type Charset,
   type Envelope,
 } from '../../../base/hl7/charset.js';
-import { Hl7Error, type Message } from '../../../base/hl7/message.js';
+import { Hl7Error } from '../../../base/hl7/message.js';
 import { FRAME_BYTES_MAX, type Frame } from '../../../base/hl7/mllp-frames.js';
-import { Timestamps } from '../../../base/hl7/timestamp.js';
 import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
-import { IdentityError, type InboundSink } from '../his-adapter.js';
-import { describeType, readEvents } from './read-events.js';
+import { IdentityError, TooLargeError, type AdapterContext, type InboundSink } from '../his-adapter.js';
+import { readInWorker } from '../worker/threads.js';
+import { describeType, type readEvents } from './read-events.js';
+import type { FrameInput } from './read-frame.js';
 import type { Dialect } from './read-records.js';
 import { describeRefusal } from './refusals.js';
 
@@ -34,14 +34,33 @@ const DEFECTS = {
   unterminated: 'the MLLP frame does not end with the bytes 1C 0D',
 };
 const UNREADABLE = 'Wardline failed to read the message and keeps it for review; report the fault';
+const TEXT_BYTES_MAX = 1024 * 1024;
+const REPLAYS = {};
 
 export function messageIdOf({ head }: Envelope): string {
   return [3, 4, 10].map((field) => head?.header.get(field)).join('|');
 }
 
-function parseFrame({ bytes, defect }: Frame, charset: Charset): Message {
-  if (defect !== undefined) throw new Hl7Error(100, '', DEFECTS[defect]);
-  return decodeMessage(bytes, charset);
+/** @param lane Its messages are read one at a time. */
+async function read(
+  lane: object,
+  input: FrameInput,
+  context: Pick<AdapterContext, 'timeZone' | 'tally'>,
+): Promise<ReturnType<typeof readEvents> | Refusal> {
+  try {
+    // A view would take its whole buffer along.
+    const result = await readInWorker(
+      lane,
+      'readFrame',
+      { ...input, bytes: new Uint8Array(input.bytes) },
+      context,
+    );
+    if ('events' in result) return result;
+    return { kind: result.kind, error: new Hl7Error(result.condition, result.location, result.problem) };
+  } catch (error) {
+    if (!(error instanceof TooLargeError)) throw error;
+    return { kind: 'content', error: new Hl7Error(102, '', error.message.replace('response', 'message')) };
+  }
 }
 
 /** @returns Why the message was not stored, if it was not. */
@@ -51,7 +70,11 @@ async function store(
   options: ReceiverOptions,
 ): Promise<Refusal | undefined> {
   const { sink, charset, dialect, clock } = options;
-  const text = decodeText(frame.bytes, envelope.charset);
+  const digest = sha256Of(frame.bytes);
+  // The text is logged, and tells a duplicate. A digest stands for the end of one that would take long to decode.
+  const text =
+    decodeText(frame.bytes.subarray(0, TEXT_BYTES_MAX), envelope.charset) +
+    (frame.bytes.length > TEXT_BYTES_MAX ? digest : '');
   const type = describeType(envelope.head);
   const messageId = messageIdOf(envelope);
   const askAgain = async (): Promise<Refusal> => {
@@ -76,17 +99,13 @@ async function store(
       .then(() => ({ kind, error }), askAgain);
   };
   const take = async (): Promise<Refusal | undefined> => {
-    let message: Message | undefined;
-    let read: ReturnType<typeof readEvents>;
+    if (frame.defect !== undefined) return refuse('header', new Hl7Error(100, '', DEFECTS[frame.defect]));
+    const { timestamps, tally, ...rest } = dialect;
+    const input = { ...rest, bytes: frame.bytes, charset, wallMs: Math.floor(clock.wallMs()) };
+    const result = await read(sink, input, { timeZone: timestamps.timeZone, ...(tally && { tally }) });
+    if ('error' in result) return refuse(result.kind, result.error);
     try {
-      message = parseFrame(frame, charset);
-      read = readEvents(message, dialect, Math.floor(clock.wallMs()));
-    } catch (error) {
-      if (!(error instanceof Hl7Error)) throw error;
-      return refuse(message === undefined || error.location.startsWith('MSH') ? 'header' : 'content', error);
-    }
-    try {
-      await sink.accept({ ...read, messageId, type, text, bytes: frame.bytes });
+      await sink.accept({ ...result, messageId, type, text, bytes: frame.bytes });
       return undefined;
     } catch (error) {
       return error instanceof IdentityError ? refuse('content', error) : askAgain();
@@ -95,24 +114,28 @@ async function store(
   // Unlike `invalid`, this reason raises an alarm until the review, because the sender cannot correct Wardline's fault.
   // Condition 207 would ask for the message again, and so block the sender's queue.
   const setAside = () => refuse('content', new Hl7Error(102, '', UNREADABLE), 'unapplied');
-  return sink.attempts.handle(`hl7 ${sha256Of(frame.bytes)}`, take, setAside);
+  return sink.attempts.handle(`hl7 ${digest}`, take, setAside);
 }
 
 /**
  * Reads a message of the review list as if it arrived at `wallMs`.
  * @throws Hl7Error
  */
-export function readAgain(
+export async function readAgain(
   bytes: Buffer,
   { charset, assigningAuthority, patientIdType }: InterfaceOfKind<'hl7'>,
   {
     timeZone,
-    wallMs,
     ...rest
-  }: Pick<Dialect, 'patientId' | 'isHistory'> & { readonly timeZone: string; readonly wallMs: number },
-): ReturnType<typeof readEvents> {
-  const dialect = { timestamps: new Timestamps(timeZone), assigningAuthority, patientIdType, ...rest };
-  return readEvents(decodeMessage(bytes, charset), dialect, wallMs);
+  }: Pick<FrameInput, 'patientId' | 'isHistory' | 'wallMs'> & { readonly timeZone: string },
+): Promise<ReturnType<typeof readEvents>> {
+  const result = await read(
+    REPLAYS,
+    { ...rest, bytes, charset, assigningAuthority, patientIdType },
+    { timeZone },
+  );
+  if ('error' in result) throw result.error;
+  return result;
 }
 
 /** @returns The acknowledgement, in the character set of the message. */

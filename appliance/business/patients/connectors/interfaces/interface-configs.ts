@@ -1,11 +1,13 @@
 /** Lists, validates and changes the interfaces for the panel. */
 import type { InterfaceList } from '#cluster/contracts/business.js';
-import { identityFieldsOf, isList } from '#cluster/schema/his-catalogue.js';
+import { APPROVAL_LENGTH_MAX, type SampleRequest } from '#cluster/contracts/his-sample.js';
 import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
+import { invalidConfig } from '#cluster/schema/problems.js';
 import type { DataContext } from '../../../base/context.js';
-import { describeNewDestination, listChangedFields, showUrl } from '../../../base/new-destination.js';
 import { checkVersion, type CopyOf } from '../../../base/settings.js';
 import { businessErrors } from '../../../errors.js';
+import { hisHints } from '../../his/model/hints.js';
+import { decideTest, describeChange, listChanges, planSample, type ConfigChange } from './config-changes.js';
 import { storedInterfaces } from './stored-interfaces.js';
 
 /** The validator loads the schema library, which a process that only runs its interfaces never needs. */
@@ -16,84 +18,6 @@ async function parse(
 ): Promise<InterfaceConfig> {
   const { parseInterface } = await import('./parse-interface.js');
   return parseInterface(input, saved, sampled);
-}
-
-/** A template could put the password into a field that the platform repeats in its response. */
-function passwordTemplatesOf(config: InterfaceConfig): string {
-  if (!('operations' in config)) return '';
-  const envelope = config.kind === 'soap' ? config.envelope : '';
-  const templates = [envelope, ...config.operations.map(({ path = '', template = '' }) => path + template)];
-  const using = templates.filter((template) => template.includes('{{password'));
-  return using.length === 0 ? '' : JSON.stringify([envelope, ...using]);
-}
-
-/**
- * Returns the parts of a mapping that decide whose records are read and which numbers are theirs, keyed by operation. With
- * them, one operator could have a patient's codes sent to another phone. A query for slots counts, because it can ask for anything.
- */
-function identityMappingOf(config: InterfaceConfig | undefined): Readonly<Record<string, string>> {
-  if (config === undefined || !('operations' in config)) return {};
-  const wrapping = [
-    config.kind === 'soap' && config.envelope,
-    config.kind === 'sql' ? undefined : config.payloadPath,
-  ];
-  const mapping: Record<string, string> = {};
-  for (const { name, action, path, template, itemsPath, fields, translations } of config.operations) {
-    const identity = identityFieldsOf(name).map((field) => [fields[field], translations?.[field]]);
-    if (isList(name))
-      mapping[name] =
-        JSON.stringify([wrapping, action, path, template, itemsPath, identity]) + (mapping[name] ?? '');
-  }
-  return mapping;
-}
-
-/** Lets the approver see the changed queries and fields. The template of a service is left out, because it may contain a key. */
-function showChangedMappings(saved: InterfaceConfig | undefined, config: InterfaceConfig): readonly string[] {
-  const changed = listChangedFields(identityMappingOf(saved), identityMappingOf(config));
-  const operations =
-    'operations' in config ? config.operations.filter(({ name }) => changed.includes(name)) : [];
-  return operations.map(({ name, template, itemsPath, fields }) => {
-    const pairs = identityFieldsOf(name).flatMap((field) =>
-      field in fields ? `${field} ← ${fields[field] ?? ''}` : [],
-    );
-    return `[${[config.kind === 'sql' ? template : itemsPath, ...pairs].join('; ')}]`;
-  });
-}
-
-function receiverOf(config: InterfaceConfig | undefined): {
-  readonly url?: string;
-  readonly tokenUrl?: string | undefined;
-  readonly passwordTemplates?: string;
-  readonly host?: string;
-  readonly isTls?: boolean;
-  readonly caCertificate?: string | undefined;
-} {
-  if (config === undefined) return {};
-  const { caCertificate } = config;
-  if (config.kind === 'push') return {};
-  if (config.kind === 'sql') {
-    const { engine, username, host, port, name, isTls } = config.database;
-    return { host: `${engine}://${username}@${host}:${String(port)}/${name}`, isTls, caCertificate };
-  }
-  if (config.kind !== 'hl7')
-    return {
-      url: config.url,
-      passwordTemplates: passwordTemplatesOf(config),
-      tokenUrl: config.kind === 'fhir' ? config.oauth?.tokenUrl : undefined,
-      caCertificate,
-    };
-  if (config.outbound === undefined) return {};
-  const { host, port, isTls } = config.outbound;
-  return { host: `${host}:${String(port)}`, isTls, caCertificate };
-}
-
-const approvedPartOf = (config: InterfaceConfig | undefined) => ({
-  ...receiverOf(config),
-  ...identityMappingOf(config),
-});
-
-function sendersOf(config: InterfaceConfig | undefined): readonly string[] {
-  return config?.kind === 'hl7' || config?.kind === 'push' ? (config.inbound?.sources ?? []) : [];
 }
 
 export class InterfaceConfigs {
@@ -117,19 +41,47 @@ export class InterfaceConfigs {
   }
 
   /**
-   * Validates a config for a connection test. It gets its saved secrets only if its destination is the approved one.
-   * @param sampled The index of the operation of which a sample is taken. The mapping must then be the approved one too.
+   * Validates a config for a connection test. It gets its saved secrets only if all that the test uses is approved.
    * @throws CONFIG_INVALID
    */
-  async complete(input: unknown, sampled?: number): Promise<InterfaceConfig> {
+  async prepareTest(
+    input: unknown,
+  ): Promise<{ readonly config: InterfaceConfig; readonly onlyConnects: boolean }> {
     const all = this.#copy.active.settings;
-    const config = await parse(input, all, sampled);
-    const saved = all.find(({ id }) => id === config.id);
-    const describe = sampled === undefined ? receiverOf : approvedPartOf;
-    // A listener sends its secrets nowhere.
-    const isApproved =
-      config.kind === 'push' || listChangedFields(describe(saved), describe(config)).length === 0;
-    return isApproved ? config : parse(input, [], sampled);
+    const config = await parse(input, all);
+    const decision = decideTest(
+      config.kind,
+      listChanges(
+        all.find(({ id }) => id === config.id),
+        config,
+      ),
+    );
+    return {
+      config: decision === 'approved' ? config : await parse(input, []),
+      onlyConnects: decision === 'connection',
+    };
+  }
+
+  /**
+   * Validates a config for a sample.
+   * @returns The config, or else the text that a second person must approve first.
+   * @throws CONFIG_INVALID
+   */
+  async prepareSample(request: SampleRequest): Promise<InterfaceConfig | string> {
+    const { index, input = '', answer, approved } = request;
+    const all = this.#copy.active.settings;
+    const config = await parse(request.config, all, index);
+    // A pasted text is the operator's own.
+    if (!('operations' in config) || config.kind === 'push' || answer !== undefined) return config;
+    const changes = planSample(
+      all.find(({ id }) => id === config.id),
+      config,
+      index,
+      input.trim(),
+    );
+    const title = `${config.id} ${config.operations[index]?.name ?? ''}`;
+    const subject = changes && this.#describe(title, changes, input);
+    return subject === undefined || subject === approved ? config : subject;
   }
 
   /** @throws CONFIG_INVALID, PANEL_CONFLICT */
@@ -138,19 +90,11 @@ export class InterfaceConfigs {
     const { version, settings: interfaces } = this.#copy.active;
     checkVersion('interfaces', editedVersion, version);
     const config = await parse(input, interfaces);
-    const saved = interfaces.find(({ id }) => id === config.id);
-    // A sender of the live feed can change a patient's number, and so receive that patient's codes.
-    const added = sendersOf(config).filter((one) => !sendersOf(saved).includes(one));
-    const next = { ...approvedPartOf(config), senders: added.length > 0 && `← ${added.join(', ')}` };
-    const shown = [
-      `${config.id}:`,
-      next.host,
-      showUrl(next.url),
-      showUrl(next.tokenUrl),
-      next.senders || undefined,
-      ...showChangedMappings(saved, config),
-    ];
-    return describeNewDestination(this.#context.dataKey, shown, approvedPartOf(saved), next);
+    const changes = listChanges(
+      interfaces.find(({ id }) => id === config.id),
+      config,
+    );
+    return changes.length === 0 ? null : this.#describe(config.id, changes);
   }
 
   /** @throws CONFIG_INVALID, PANEL_CONFLICT */
@@ -170,5 +114,15 @@ export class InterfaceConfigs {
       if (!saved.settings.some((one) => one.id === id)) throw businessErrors.HIS_NO_SUCH_INTERFACE({ id });
       return { ...saved, settings: saved.settings.filter((one) => one.id !== id) };
     });
+  }
+
+  /** Returns the text that the approver sees. Its keyed hash binds the approval to the values that are not shown. */
+  #describe(title: string, changes: readonly ConfigChange[], input = ''): string {
+    const [hash = ''] = this.#context.dataKey.hashes(JSON.stringify([changes, input]));
+    const text = [title, ...changes.map(describeChange), `#${hash}`].join('\n');
+    if (text.length <= APPROVAL_LENGTH_MAX) return text;
+    throw invalidConfig('interface', [
+      { path: 'operations', problem: 'has too many changes for one approval', fix: hisHints.fewerChanges.en },
+    ]);
   }
 }

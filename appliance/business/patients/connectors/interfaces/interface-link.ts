@@ -73,6 +73,8 @@ export class InterfaceLink {
   #restUntilMs = 0;
   #currentLists: readonly string[] = [];
   #isListening = false;
+  /** A worker may finish reading a message after its connection has been closed. The sender repeats it, so it is not stored. */
+  #isClosed = false;
   #pollFailure: { readonly problem: string; readonly sinceMs: number } | undefined;
   #listenProblem: string | null = null;
   #outboundProblem: string | null = null;
@@ -164,7 +166,11 @@ export class InterfaceLink {
    */
   poll<T>(operation: Operation<T>): Promise<T> {
     const untilClosed: Operation<T> = (exchange) =>
-      operation({ ...exchange, signal: AbortSignal.any([exchange.signal, this.#closing.signal]) });
+      operation({
+        ...exchange,
+        isPoll: true,
+        signal: AbortSignal.any([exchange.signal, this.#closing.signal]),
+      });
     return this.#exchange(untilClosed, POLL_DEADLINE_MS, this.#pollFailure === undefined && 'failure');
   }
 
@@ -221,6 +227,7 @@ export class InterfaceLink {
         attempts: this.#options.attempts,
         accept: (message) => this.#accept(message),
         refuse: (message) => {
+          if (this.#isClosed) return Promise.resolve();
           const { type, text, problem } = message;
           this.#counts.refused += 1;
           // A doubt about the patient has its own alarm, which ends with the review.
@@ -272,9 +279,11 @@ export class InterfaceLink {
     await this.adapter.close?.().catch((error: unknown) => {
       this.#options.log.warn({ err: error }, 'cannot close the interface');
     });
+    this.#isClosed = true;
   }
 
   async #accept(message: InboundMessage): Promise<void> {
+    if (this.#isClosed) throw new HisError('notSent', 'the interface has been closed');
     await this.#options.storeInbound(message);
     this.#counts.received += 1;
     this.#lastInboundWallMs = Math.floor(this.#options.clock.wallMs());

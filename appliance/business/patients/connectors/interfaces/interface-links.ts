@@ -4,6 +4,7 @@ import type { InterfaceTest } from '#cluster/contracts/business.js';
 import type { InterfaceConfig, InterfaceUse } from '#cluster/schema/interfaces.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { HisError, type AdapterContext, type HisAdapter, type InboundMessage } from '../his-adapter.js';
+import { createConnectionTest } from '../his-request.js';
 import type { InputCounts } from '../../patient-index/review/input-counts.js';
 import type { ReviewList } from '../../patient-index/review/review-list.js';
 import { InterfaceLink } from './interface-link.js';
@@ -49,11 +50,14 @@ export class InterfaceLinks {
     return this.#applying;
   }
 
-  /** Tests the running interface if it has this config, and otherwise a temporary one. Never rejects. */
-  async test(config: InterfaceConfig): Promise<InterfaceTest> {
+  /**
+   * Tests the running interface if it has this config, and otherwise a temporary one. Never rejects.
+   * @param onlyConnects Sends nothing to the config's URL.
+   */
+  async test(config: InterfaceConfig, onlyConnects = false): Promise<InterfaceTest> {
     const running = this.#findRunning(config);
     if (running !== undefined) return running.test();
-    const link = await this.#open(config);
+    const link = await this.#open(config, onlyConnects ? createConnectionTest : undefined);
     const result = await link.test();
     await link.close();
     return result;
@@ -70,9 +74,9 @@ export class InterfaceLinks {
     await Promise.all(this.#links.map((link) => link.listen()));
   }
 
-  async #open(config: InterfaceConfig): Promise<InterfaceLink> {
+  async #open(config: InterfaceConfig, createAdapter = this.#options.createAdapter): Promise<InterfaceLink> {
     const { timeZone, connector, clock, isServing } = this.#context;
-    const { createAdapter, storeInbound, messages, reviews, counts, breakerOpenMs } = this.#options;
+    const { storeInbound, messages, reviews, counts, breakerOpenMs } = this.#options;
     const log = this.#context.log.child({ interface: config.id });
     const adapter = await createAdapter(config, {
       timeZone,

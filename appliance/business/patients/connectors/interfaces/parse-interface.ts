@@ -83,7 +83,7 @@ function checkUrl(path: string, url: string): Problem[] {
   return URL.canParse(url) ? [] : [{ path, problem: 'is not a valid URL', fix: requestHints.hostAndPort.en }];
 }
 
-/** A path needs no approval, so it must stay below the approved URL. */
+/** A path must stay below the URL, which the approver takes for the whole destination. */
 function checkRequestPath({ path }: { readonly path: string }, index: number): Problem[] {
   if (!/(\.|%2e){2}/i.test(path)) return [];
   return [

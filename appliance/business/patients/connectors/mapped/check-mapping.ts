@@ -1,4 +1,5 @@
 /** Checks the templates, queries and paths of a mapped interface before it is saved. */
+import { withCpuLimit } from '#cluster/base/cpu-limit.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint } from '#cluster/base/text-table.js';
 import { configHints } from '#cluster/schema/hints.js';
@@ -26,6 +27,8 @@ import { parseXml, parseXmlMessage } from './xml.js';
 
 const TIMESTAMPS = new Timestamps('UTC');
 const MESSAGE_SLOTS = ['message', 'messageXml'];
+/** Nested predicates take exponential time even on an empty document. */
+const CHECK_CPU_MS_MAX = 500;
 const BARE = '{{messageXml}}';
 
 const unless = (isRight: boolean, path: string, problem: string, fix: { readonly en: string }): Problem[] =>
@@ -53,7 +56,9 @@ function checkPath(
 ): Problem[] {
   if (expression === undefined || config.kind === 'sql') return [];
   const isValid = isAccepted(() =>
-    (isXml(config) ? parseXmlMessage('<a/>') : parseJsonMessage('{}'))[select](expression),
+    withCpuLimit(CHECK_CPU_MS_MAX, () =>
+      (isXml(config) ? parseXmlMessage('<a/>') : parseJsonMessage('{}'))[select](expression),
+    ),
   );
   if (!isXml(config)) return unless(isValid, path, 'is not a valid JSONPath', hisHints.jsonPath);
   // Evaluation would notice a prefix only in a document that has such an element.

@@ -1,12 +1,12 @@
 /** Sends the mapped operations of a JSON service, and the requests of an IVR flow's HTTP step. */
 import { randomUUID } from 'node:crypto';
 import type { Connector } from '#cluster/outbound/connector.js';
-import { failureOf, findJsonBody, isSuccess } from '#cluster/outbound/http.js';
+import { failureOf, isSuccess } from '#cluster/outbound/http.js';
 import { OPERATIONS } from '#cluster/schema/his-catalogue.js';
 import type { InterfaceOfKind, MappedOperation } from '#cluster/schema/interfaces.js';
 import type { Timestamps } from '../../../base/hl7/timestamp.js';
 import { HisError, type Exchange, type WriteExchange } from '../his-adapter.js';
-import { describeResponse, sendToHis } from '../his-request.js';
+import { describeResponse, findHisJson, sendToHis } from '../his-request.js';
 import { hasList, parseJsonMessage } from './json.js';
 import { escapeJson, fillTemplate, type Values } from './template.js';
 import { HIDDEN, hide, readResult, unwrap, type Item, type Transport } from './transport.js';
@@ -24,7 +24,7 @@ interface Request {
 /** A member that is absent or null becomes an empty text, for which a flow can test. */
 function readFlowResults(text: string, names: readonly string[]): Record<string, string> {
   if (names.length === 0) return {};
-  const json = findJsonBody(text);
+  const json = findHisJson(text);
   if (typeof json !== 'object' || json === null || Array.isArray(json))
     throw new HisError('unknown', 'the response is not a JSON object');
   const members = new Map<string, unknown>(Object.entries(json));
@@ -35,6 +35,22 @@ function readFlowResults(text: string, names: readonly string[]): Record<string,
     throw new HisError('unknown', `"${name}" in the response is not a number, a boolean or a short text`);
   };
   return Object.fromEntries(names.map((name) => [name, read(name)]));
+}
+
+/** @throws HisError */
+export function readJsonResponse(
+  text: string,
+  config: InterfaceOfKind<'http'>,
+  operation: MappedOperation,
+): readonly Item[] {
+  const { payloadPath, resultPath } = config;
+  const { name, itemsPath } = operation;
+  if (resultPath === undefined && OPERATIONS[name].record === undefined) return [];
+  const response = unwrap(parseJsonMessage(text), payloadPath, parseJsonMessage);
+  if (resultPath !== undefined) return readResult(response, config, operation);
+  // An error under HTTP 200 must not pass for an empty list.
+  if (hasList(text, payloadPath ?? itemsPath)) return response.items(itemsPath);
+  throw new HisError('unknown', 'the response has nothing at the path of the records');
 }
 
 export class JsonService implements Transport {
@@ -61,8 +77,8 @@ export class JsonService implements Transport {
     values: Values,
     exchange: Exchange | WriteExchange,
   ): Promise<readonly Item[]> {
-    const { name, action, path = '', template, itemsPath } = operation;
-    const { secrets, payloadPath, resultPath } = this.#config;
+    const { name, action, path = '', template } = operation;
+    const { secrets } = this.#config;
     const messageId = 'writeId' in exchange ? exchange.writeId : randomUUID();
     const render = (password = ''): Request => {
       const all = { ...values, messageId, action, password };
@@ -73,12 +89,7 @@ export class JsonService implements Transport {
     };
     const { status, text } = await this.#send(name, render(secrets.password), exchange, render(HIDDEN));
     if (!isSuccess(status)) throw new HisError(failureOf(status), `HTTP ${String(status)}`);
-    if (resultPath === undefined && OPERATIONS[name].record === undefined) return [];
-    const response = unwrap(parseJsonMessage(text), payloadPath, parseJsonMessage);
-    if (resultPath !== undefined) return readResult(response, this.#config, operation);
-    // An error under HTTP 200 must not pass for an empty list.
-    if (hasList(text, payloadPath ?? itemsPath)) return response.items(itemsPath);
-    throw new HisError('unknown', 'the response has nothing at the path of the records');
+    return readJsonResponse(text, this.#config, operation);
   }
 
   async request(

@@ -1,7 +1,7 @@
 /** Parses JSON from another system, and queries it with JSONPath (RFC 9535). No error quotes the document. */
 import { exec, query, type JsonValue } from 'jsonpath-rfc9535';
-import { findJsonBody } from '#cluster/outbound/http.js';
 import { HisError } from '../his-adapter.js';
+import { findHisJson } from '../his-request.js';
 import type { Item, Message } from './transport.js';
 
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
@@ -54,12 +54,12 @@ function selectItems(root: JsonValue, path = '$'): readonly Item[] {
 }
 
 export function parseJsonMessage(text: string): Message {
-  const parsed = findJsonBody(text);
+  const parsed = findHisJson(text);
   if (parsed === undefined) throw new HisError('unknown', 'the response is not valid JSON');
   // JSON.parse rounds a long numeric ID, which then names another patient.
   const quoteLong = (token: string): string => (/^\d{16,}$/.test(token) ? `"${token}"` : token);
   const root = (
-    /\d{16}/.test(text) ? findJsonBody(text.replaceAll(STRING_OR_NUMBER, quoteLong)) : parsed
+    /\d{16}/.test(text) ? findHisJson(text.replaceAll(STRING_OR_NUMBER, quoteLong)) : parsed
   ) as JsonValue;
   return { ...itemOf(root, []), items: (path) => selectItems(root, path) };
 }
@@ -67,5 +67,5 @@ export function parseJsonMessage(text: string): Message {
 /** Whether the list that a path selects from exists, even if it is empty. */
 export function hasList(text: string, itemsPath = '$'): boolean {
   const [list = ''] = expand(itemsPath).split(/\[[*?]|\.[*.]/);
-  return query(findJsonBody(text) as JsonValue, list).length > 0;
+  return query(findHisJson(text) as JsonValue, list).length > 0;
 }

@@ -1,7 +1,7 @@
 /** The adapter for a HIS that is described by a mapping: database views, or an XML or JSON service (docs/integrator/mapped.md). */
 import type { Appointment, Patient, Slot } from '#cluster/contracts/patient.js';
 import type { OperationName } from '#cluster/schema/his-catalogue.js';
-import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
+import type { InterfaceOfKind, MappedOperation } from '#cluster/schema/interfaces.js';
 import { Timestamps } from '../../../base/hl7/timestamp.js';
 import {
   HisError,
@@ -69,6 +69,19 @@ class MappedRow implements PolledRow {
   findId(): string | undefined {
     return this.#record.findWritten('id')?.find(Boolean);
   }
+}
+
+/** A row that a worker thread has described. Most rows of a poll are known by that text, and are never looked into. */
+function restoreRow(description: string, operation: MappedOperation, context: AdapterContext): PolledRow {
+  const open = (): MappedRow => {
+    const values = JSON.parse(description) as readonly (readonly string[] | null)[];
+    const paths = Object.keys(operation.fields)
+      .toSorted()
+      .map((field) => operation.fields[field]);
+    const item = { texts: (path: string) => values[paths.indexOf(path)] ?? undefined, paths: () => [] };
+    return new MappedRow(new MappedRecord(item, operation, context));
+  };
+  return { describe: () => description, read: () => open().read(), findId: () => open().findId() };
 }
 
 function patientValues({ id, name, idNumber }: Patient): Values {
@@ -172,6 +185,10 @@ export function createMappedAdapter(config: Config, context: AdapterContext): Hi
     return items.map((item) => new MappedRecord(item, operation, context));
   }, context);
   return tieAnswers(config, context, {
+    restoreRows: (name, descriptions) => {
+      const operation = findOperation(name);
+      return operation === undefined ? [] : descriptions.map((one) => restoreRow(one, operation, context));
+    },
     ...(transport.test && { test: transport.test.bind(transport) }),
     ...(transport.request && { request: transport.request.bind(transport) }),
     ...Object.fromEntries(Object.entries(operations).filter(([name]) => findOperation(name) !== undefined)),

@@ -11,6 +11,11 @@ import { findWrittenTime, type WrittenTime } from './written-time.js';
 
 export type ReadContext = Pick<AdapterContext, 'timeZone' | 'tally'>;
 
+/** The limits of one field. They bound the cost of a polled row, whose values the main thread converts. */
+const VALUES_MAX = 100;
+const LENGTH_MAX = 500;
+const LONG_FIELDS: Readonly<Record<string, number>> = { text: Infinity, diagnoses: 2000 };
+
 /** Each returns undefined for an unusable value. */
 const TYPES: Readonly<Record<NonNullable<FieldKind['type']>, (text: string) => string | number | undefined>> =
   {
@@ -130,11 +135,13 @@ export class MappedRecord {
   /** Returns the texts before any translation, or undefined if the value cannot be read as text. */
   findWritten(field: string): readonly string[] | undefined {
     const path = this.operation.fields[field];
-    return path === undefined ? [] : (CONSTANT.exec(path)?.slice(1) ?? this.#item.texts(path));
+    const texts = path === undefined ? [] : (CONSTANT.exec(path)?.slice(1) ?? this.#item.texts(path));
+    if (texts === undefined || texts.length > VALUES_MAX) return undefined;
+    return texts.join('').length <= (LONG_FIELDS[field] ?? LENGTH_MAX) ? texts : undefined;
   }
 
   #read(field: FieldName): readonly string[] {
-    const texts = this.findWritten(field) ?? this.fail(field, 'is missing, or is not text');
+    const texts = this.findWritten(field) ?? this.fail(field, 'is missing, too long, or not text');
     const translation = this.operation.translations?.[field];
     if (translation === undefined) return texts;
     const pairs = splitTranslation(translation);

@@ -15,7 +15,7 @@ import {
   type InboundSink,
   type RefusedMessage,
 } from '../his-adapter.js';
-import { describeProblem, readPushed, renderReply, type PushConfig } from './pushed-message.js';
+import { describeProblem, readPushedInWorker, renderReply, type PushConfig } from './pushed-message.js';
 import { decodeBody } from './xml.js';
 
 const BODY_BYTES_MAX = 1024 * 1024;
@@ -187,8 +187,8 @@ export class PushAdapter implements HisAdapter {
         .then(() => ({ status, requestId, problem }), askAgain);
     };
     const take = async (): Promise<Outcome> => {
-      const nowWallMs = Math.floor(this.#context.clock.wallMs());
-      const { problem, ...message } = readPushed(text, this.#config, this.#context, nowWallMs);
+      const input = { text, config: this.#config, receivedWallMs: Math.floor(this.#context.clock.wallMs()) };
+      const { problem, ...message } = await readPushedInWorker(sink, input, this.#context);
       const { type, events } = message;
       requestId = message.messageId;
       if (problem !== undefined && events.length === 0)

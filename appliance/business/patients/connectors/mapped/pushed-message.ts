@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { Timestamps } from '../../../base/hl7/timestamp.js';
 import { HisError, type AdapterContext, type InboundMessage } from '../his-adapter.js';
+import { readInWorker } from '../worker/threads.js';
 import { parseJsonMessage } from './json.js';
 import { MappedRecord, type ReadContext } from './mapped-record.js';
 import { readRows } from './read-records.js';
@@ -15,6 +16,14 @@ export type PushConfig = InterfaceOfKind<'push'>;
 
 /** Keeps one message from holding up the store. */
 const RECORDS_MAX = 100;
+/** The ID is repeated in the acknowledgement. */
+const ID_LENGTH_MAX = 1000;
+
+export interface PushedInput {
+  readonly text: string;
+  readonly config: PushConfig;
+  readonly receivedWallMs: number;
+}
 
 export interface PushedMessage extends Required<
   Pick<InboundMessage, 'messageId' | 'type' | 'events' | 'eventWallMs'>
@@ -31,16 +40,20 @@ export function parsePushed(text: string, { format, payloadPath }: PushConfig): 
 
 export const describeProblem = ({ message }: Error): string => message.replace('the response', 'the message');
 
+function unreadable(error: unknown, eventWallMs: number, messageId = ''): PushedMessage {
+  if (!(error instanceof HisError)) throw error;
+  return { messageId, type: 'unknown', events: [], eventWallMs, problem: describeProblem(error) };
+}
+
+/** Runs in a worker thread. */
 export function readPushed(
-  text: string,
-  config: PushConfig,
+  { text, config, receivedWallMs }: PushedInput,
   context: ReadContext,
-  receivedWallMs: number,
 ): PushedMessage {
   let messageId = '';
   try {
     const message = parsePushed(text, config);
-    messageId = textAt(message, config.idPath);
+    messageId = textAt(message, config.idPath).slice(0, ID_LENGTH_MAX);
     const records = config.operations.flatMap((operation) =>
       message.items(operation.itemsPath).map((item) => new MappedRecord(item, operation, context)),
     );
@@ -60,15 +73,19 @@ export function readPushed(
       problem: errors.map(describeProblem)[0],
     };
   } catch (error) {
-    if (!(error instanceof HisError)) throw error;
-    return {
-      messageId,
-      type: 'unknown',
-      events: [],
-      eventWallMs: receivedWallMs,
-      problem: describeProblem(error),
-    };
+    return unreadable(error, receivedWallMs, messageId);
   }
+}
+
+/** @param lane Its messages are read one at a time. */
+export function readPushedInWorker(
+  lane: object,
+  input: PushedInput,
+  context: ReadContext,
+): Promise<PushedMessage> {
+  return readInWorker(lane, 'readPushed', input, context).catch((error: unknown) =>
+    unreadable(error, input.receivedWallMs),
+  );
 }
 
 export function renderReply(

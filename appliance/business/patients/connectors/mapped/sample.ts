@@ -1,12 +1,13 @@
-/** Shows what a draft mapping makes of a real answer. Nothing is stored, and every text is masked before it leaves. */
+/** Shows what a mapping makes of an answer. It runs in a worker thread. Nothing is stored, and every text is masked. */
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { MappingSample, SampleRecord, SampleRequest } from '#cluster/contracts/his-sample.js';
 import { isList, OPERATIONS } from '#cluster/schema/his-catalogue.js';
 import type { InterfaceConfig, MappedConfig, MappedOperation } from '#cluster/schema/interfaces.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
 import { visitTimeOf, type VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
-import { EntryError, HisError, type AdapterContext, type Tally } from '../his-adapter.js';
+import { EntryError, HisError, type AdapterContext, type Exchange, type Tally } from '../his-adapter.js';
 import { isOpen, present } from '../records.js';
+import { readJsonResponse } from './json-service.js';
 import { createTransport } from './mapped-adapter.js';
 import { MappedRecord } from './mapped-record.js';
 import { parsePushed } from './pushed-message.js';
@@ -18,18 +19,23 @@ import {
   readReport,
   readSlot,
 } from './read-records.js';
-import { EXAMINED_MAX, textAt, type Item } from './transport.js';
+import { readCopiedRows } from './sql/sql-views.js';
+import { textAt, type Item } from './transport.js';
+import { readXmlResponse } from './xml-response.js';
 
-type PreviewSms = (visit: VisitTime) => Promise<string>;
+export interface SampleInput extends Pick<SampleRequest, 'index' | 'input' | 'answer'> {
+  readonly config: InterfaceConfig;
+}
 
-/** Stands for the queue number until the SMS is written, because any column could be mapped to that field. */
-const NUMBER_MARK = 'QN99999';
+/** `visit` is what the SMS after a booking would name. */
+export type SampledRecord = SampleRecord & { readonly visit?: VisitTime };
+
+/** How many items are asked for their paths. */
+const EXAMINED_MAX = 50;
 const RECORDS_MAX = 5;
 const PATHS_MAX = 100;
 const EXAMPLES_MAX = 5;
 const TEXT_LENGTH_MAX = 40;
-/** The panel waits 10 s for the result. */
-const DEADLINE_MS = 8000;
 /** What is evidently a code, and must be seen to be translated. */
 const CODE =
   /^(-?\d\d?|[A-Za-z]|AM|PM|true|false|[男女是否]|[上中下]午|晚上|全天|住院|[门急]诊|[已未待]?(预约|确认|取消|[取退挂]号|[就停]诊|爽约|支付|[出在]院|审核|完成|作废))$/;
@@ -65,23 +71,16 @@ function show(name: string, value: unknown): SampleRecord['values'] {
   return [{ name, text: COMPUTED.test(name) ? text : mask(text) }];
 }
 
-async function findSms(
+function findVisit(
   read: Partial<Appointment> & { readonly appointment?: Partial<Appointment> },
-  previewSms: PreviewSms,
-): Promise<string | undefined> {
+): VisitTime | undefined {
   const { startWallMs, status = 'booked', ...rest } = read.appointment ?? read;
   if (startWallMs === undefined || !isOpen({ status })) return undefined;
   const { queueNumber, ...time } = visitTimeOf({ ...rest, startWallMs });
-  if (queueNumber === undefined) return previewSms(time);
-  return (await previewSms({ ...time, queueNumber: NUMBER_MARK })).replaceAll(NUMBER_MARK, mask(queueNumber));
+  return queueNumber === undefined ? time : { ...time, queueNumber: mask(queueNumber) };
 }
 
-async function describeRecord(
-  item: Item,
-  operation: MappedOperation,
-  timeZone: string,
-  previewSms: PreviewSms,
-): Promise<SampleRecord> {
+function describeRecord(item: Item, operation: MappedOperation, timeZone: string): SampledRecord {
   const unusable: string[] = [];
   const tally: Tally = (kind, location) =>
     unusable.push(location ?? `${operation.name}.${kind === 'death' ? 'deceased' : kind}`);
@@ -90,8 +89,12 @@ async function describeRecord(
   try {
     const read: object | undefined =
       mode === 'query' ? QUERY_READERS[kind]?.(record) : readEvents(record).at(-1);
-    const sms = await findSms(read ?? {}, previewSms);
-    return { values: show('', read ?? {}), unusable, ...present({ sms }), problem: null };
+    return {
+      values: show('', read ?? {}),
+      unusable,
+      ...present({ visit: findVisit(read ?? {}) }),
+      problem: null,
+    };
   } catch (error) {
     if (!(error instanceof HisError)) throw error;
     return {
@@ -113,45 +116,39 @@ function describePaths(items: readonly Item[]): MappingSample['paths'] {
   }));
 }
 
-async function fetchItems(
-  config: MappedConfig,
-  operation: MappedOperation,
-  input: string,
+function readPasted(config: MappedConfig, operation: MappedOperation, text: string): readonly Item[] {
+  switch (config.kind) {
+    case 'push':
+      return parsePushed(text, config).items(operation.itemsPath);
+    case 'soap':
+      return readXmlResponse(200, text, config, operation);
+    case 'http':
+      return readJsonResponse(text, config, operation);
+    case 'sql':
+      return readCopiedRows(text);
+  }
+}
+
+/** @throws HisError */
+export async function readSample(
+  { config, index, input = '', answer }: SampleInput,
   context: AdapterContext,
-): Promise<readonly Item[]> {
-  if (config.kind === 'push') return parsePushed(input, config).items(operation.itemsPath);
+  exchange: Exchange,
+): Promise<Pick<MappingSample, 'count' | 'paths'> & { readonly records: readonly SampledRecord[] }> {
+  if (!('operations' in config)) throw new HisError('notSent', 'this kind of interface has no mapping');
+  const operation = config.operations[index];
+  if (operation === undefined || !isList(operation.name))
+    throw new HisError('notSent', 'only a query or an event can be sampled');
   const now = context.clock.wallMs();
   const [key = ''] = OPERATIONS[operation.name].takes ?? [];
   const values = { ...present({ [key]: input.trim() }), now, from: now - DAY_MS, to: now + 2 * DAY_MS };
-  const exchange = { signal: AbortSignal.timeout(DEADLINE_MS), trace: () => () => undefined };
-  return createTransport(config, context).call(operation, values, exchange);
-}
-
-export async function takeSample(
-  config: InterfaceConfig,
-  { index, input = '' }: Omit<SampleRequest, 'config'>,
-  context: AdapterContext,
-  previewSms: PreviewSms,
-): Promise<MappingSample> {
-  const failed = (problem: string): MappingSample => ({ count: 0, paths: [], records: [], problem });
-  if (!('operations' in config)) return failed('this kind of interface has no mapping');
-  const operation = config.operations[index];
-  if (operation === undefined || !isList(operation.name))
-    return failed('only a query or an event can be sampled');
-  try {
-    const items = await fetchItems(config, operation, input, context);
-    return {
-      count: items.length,
-      paths: describePaths(items.slice(0, EXAMINED_MAX)),
-      records: await Promise.all(
-        items
-          .slice(0, RECORDS_MAX)
-          .map((item) => describeRecord(item, operation, context.timeZone, previewSms)),
-      ),
-      problem: null,
-    };
-  } catch (error) {
-    if (error instanceof HisError) return failed(error.message);
-    throw error;
-  }
+  const items =
+    config.kind === 'push' || answer !== undefined
+      ? readPasted(config, operation, answer ?? input)
+      : await createTransport(config, context).call(operation, values, exchange);
+  return {
+    count: items.length,
+    paths: describePaths(items.slice(0, EXAMINED_MAX)),
+    records: items.slice(0, RECORDS_MAX).map((item) => describeRecord(item, operation, context.timeZone)),
+  };
 }

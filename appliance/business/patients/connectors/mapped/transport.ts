@@ -30,9 +30,6 @@ export interface Transport extends Pick<HisAdapter, 'test' | 'request'> {
   ): Promise<readonly Item[]>;
 }
 
-/** How many items a sample asks for their paths. */
-export const EXAMINED_MAX = 50;
-
 /** Stands for the password in the message log. */
 export const HIDDEN = '********';
 

@@ -5,13 +5,6 @@ import { HisError } from '../his-adapter.js';
 import { readResult, textAt, unwrap, type Item, type Message } from './transport.js';
 import { parseXmlMessage } from './xml.js';
 
-export interface XmlResponse {
-  readonly status: number;
-  readonly text: string;
-  readonly config: InterfaceOfKind<'soap'>;
-  readonly operation: MappedOperation;
-}
-
 const LOGIN_FAULTS = /FailedAuthentication|InvalidSecurity|FailedCheck/;
 
 /** A fault of the sender had no effect. After any other, the platform may have passed the request on. */
@@ -27,27 +20,29 @@ function checkFault(document: Message): void {
   throw new HisError('unknown', 'SOAP fault: the platform has failed');
 }
 
-function readEnvelope(status: number, text: string, parse: (text: string) => Message): Message {
+function readEnvelope(status: number, text: string): Message {
   // A client error without a fault comes from the web server, and does not show that the platform works.
   const failure = failureOf(status) === 'unknown' ? 'unknown' : 'notSent';
   const statusError = new HisError(failure, `HTTP ${String(status)}`);
   // SOAP 1.1 reports every fault with 500, and SOAP 1.2 a fault of the sender with 400.
   const mayBeFault = [400, 500].includes(status) && text.includes('Fault>');
   if (!isSuccess(status) && !mayBeFault) throw statusError;
-  const document = parse(text);
+  const document = parseXmlMessage(text);
   checkFault(document);
   if (mayBeFault) throw statusError;
   return document;
 }
 
-/**
- * @param scale Multiplies the limits of `parseXml`.
- * @throws HisError
- */
+/** @throws HisError */
 export function readXmlResponse(
-  { status, text, config, operation }: XmlResponse,
-  scale = 1,
+  status: number,
+  text: string,
+  config: InterfaceOfKind<'soap'>,
+  operation: MappedOperation,
 ): readonly Item[] {
-  const parse = (xml: string): Message => parseXmlMessage(xml, scale);
-  return readResult(unwrap(readEnvelope(status, text, parse), config.payloadPath, parse), config, operation);
+  return readResult(
+    unwrap(readEnvelope(status, text), config.payloadPath, parseXmlMessage),
+    config,
+    operation,
+  );
 }

@@ -4,13 +4,11 @@ import { encodeText } from '../../../base/hl7/charset.js';
 import type { Timestamps } from '../../../base/hl7/timestamp.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { basicAuthorization, isSuccess } from '#cluster/outbound/http.js';
-import { isList } from '#cluster/schema/his-catalogue.js';
 import type { InterfaceOfKind, MappedOperation } from '#cluster/schema/interfaces.js';
 import type { Exchange, WriteExchange } from '../his-adapter.js';
 import { describeResponse, sendToHis } from '../his-request.js';
 import { escapeXml, renderRequest, type Values } from './template.js';
 import { HIDDEN, hide, type Item, type Transport } from './transport.js';
-import { readXmlList } from './xml-list.js';
 import { readXmlResponse } from './xml-response.js';
 import { decodeBody } from './xml.js';
 
@@ -68,8 +66,7 @@ async function callSoap(
       describeResponse(status, hide(text, [escapeXml(escapeXml(password)), escapeXml(password), password])),
     );
   }
-  const response = { status, text, config, operation };
-  return isList(name) ? readXmlList(response, exchange.signal) : readXmlResponse(response);
+  return readXmlResponse(status, text, config, operation);
 }
 
 export function createXmlService(

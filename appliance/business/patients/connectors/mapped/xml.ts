@@ -1,15 +1,12 @@
 /** Decodes, parses and queries XML from another system. No error quotes the document. */
 import { DOMParser, Element, Node } from '@xmldom/xmldom';
 import xpath, { type XPathValue } from '#xpath';
-import { withCpuLimit } from '#cluster/base/cpu-limit.js';
 import { HisError, TooLargeError } from '../his-adapter.js';
 import type { Item, Message } from './transport.js';
 
-/** Parsing and XPath evaluation block the process, and their cost grows faster than the number of nodes. */
-const TAGS_AND_ATTRIBUTES_MAX = 20_000;
+/** About 12,000 records of 15 elements, which fit the memory of a worker thread. */
+const TAGS_AND_ATTRIBUTES_MAX = 400_000;
 const DEPTH_MAX = 64;
-/** The depth is known only after parsing, which takes quadratic time for nested namespaces. */
-const PARSE_CPU_MS_MAX = 2000;
 const CHILD_NAME = /^[A-Za-z_]\w*$/;
 const CHINESE_CHARSET = /^(gb-?18030|gbk|gb2312|cp936)$/i;
 
@@ -49,18 +46,14 @@ function prepareForXPath(document: Node): Node {
   return document;
 }
 
-/**
- * A DTD is refused, and with it every entity other than the five predefined ones.
- * @param scale Multiplies the limits of size and time, for a worker thread.
- */
-export function parseXml(text: string, scale = 1): Node {
-  const tagsMax = TAGS_AND_ATTRIBUTES_MAX * scale;
+/** A DTD is refused, and with it every entity other than the five predefined ones. */
+export function parseXml(text: string): Node {
   if (/<!(DOCTYPE|ENTITY)/i.test(text))
     throw invalid('has a DOCTYPE or an entity declaration, which is not allowed');
-  if (text.split(/[<=]/, tagsMax + 1).length > tagsMax)
+  if (text.split(/[<=]/, TAGS_AND_ATTRIBUTES_MAX + 1).length > TAGS_AND_ATTRIBUTES_MAX)
     throw new TooLargeError(
       'unknown',
-      `the response has more than ${String(tagsMax)} XML tags and attributes`,
+      `the response has more than ${String(TAGS_AND_ATTRIBUTES_MAX)} XML tags and attributes`,
     );
   const parser = new DOMParser({
     locator: false,
@@ -69,9 +62,7 @@ export function parseXml(text: string, scale = 1): Node {
     },
   });
   try {
-    return prepareForXPath(
-      withCpuLimit(PARSE_CPU_MS_MAX * scale, () => parser.parseFromString(text.trim(), 'text/xml')),
-    );
+    return prepareForXPath(parser.parseFromString(text.trim(), 'text/xml'));
   } catch (error) {
     throw error instanceof HisError ? error : invalid('is not well-formed XML');
   }
@@ -129,7 +120,7 @@ const itemOf = (node: Node): Item => ({
   paths: () => listPaths(node, ''),
 });
 
-export function parseXmlMessage(text: string, scale = 1): Message {
-  const document = parseXml(text, scale);
+export function parseXmlMessage(text: string): Message {
+  const document = parseXml(text);
   return { ...itemOf(document), items: (path = '/') => selectNodes(path, document).map(itemOf) };
 }

@@ -78,6 +78,7 @@ export const hisHints = defineHints('his', {
     en: 'Insert {{message}} or {{messageXml}}.',
     zh: '请插入 {{message}} 或 {{messageXml}}。',
   },
+  fewerChanges: { en: 'Add or change a few operations at a time.', zh: '请分批新增或修改服务。' },
   operationOnce: { en: 'List each operation at most once.', zh: '每个服务只能添加一次。' },
   connectionTest: {
     en: 'Add the connection test, with a query that changes nothing.',

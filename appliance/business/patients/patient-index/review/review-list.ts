@@ -238,8 +238,9 @@ export class ReviewList {
     const bytes = await this.table.findBytes(heldId, source);
     if (bytes === undefined) throw stillRefused('it was not kept whole', 'resend');
     if (config.kind === 'push') {
-      const { readPushed } = await import('../../connectors/mapped/pushed-message.js');
-      const { events, eventWallMs, problem } = readPushed(bytes.toString(), config, this.#context, wallMs);
+      const { readPushedInWorker } = await import('../../connectors/mapped/pushed-message.js');
+      const input = { text: bytes.toString(), config, receivedWallMs: wallMs };
+      const { events, eventWallMs, problem } = await readPushedInWorker(this, input, this.#context);
       if (problem !== undefined) throw stillRefused(problem, 'cause');
       return { events, eventWallMs };
     }

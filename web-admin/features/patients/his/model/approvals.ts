@@ -5,4 +5,5 @@ export const HIS_APPROVALS = {
     'dataFlow',
     (destination) => `send patient data to the HIS interface ${destination}`,
   ),
+  hisSample: settingRule('dataFlow', (query) => `take one masked sample from the HIS interface ${query}`),
 } satisfies ApprovalRules;

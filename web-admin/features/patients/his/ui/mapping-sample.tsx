@@ -39,18 +39,32 @@ export function SampleRequest(props: {
   // The form is long, so the fixes are listed beside the button and not on their fields.
   const { isBusy, notice, send } = useSubmission();
   const [input, setInput] = useState('');
+  const [answer, setAnswer] = useState('');
+  const answerLabel = t(kind === 'sql' ? 'mapping.rows' : 'mapping.answer');
   const [key = 'message'] = OPERATIONS[name].takes ?? [];
   const take = (): void => {
     const body = {
       config: configOf(kind, form.getFieldsValue()),
       index,
       ...(input.trim() !== '' && { input }),
+      ...(answer.trim() !== '' && { answer }),
     };
     done(undefined);
     send(() => callApi('POST /api/his/sample', { body }), done);
   };
   return (
     <>
+      {kind !== 'push' && (
+        <Input.TextArea
+          rows={2}
+          className="gap-below"
+          aria-label={answerLabel}
+          placeholder={answerLabel}
+          spellCheck={false}
+          value={answer}
+          onChange={({ target }) => setAnswer(target.value)}
+        />
+      )}
       <Flex gap={8} className="gap-below">
         {hasCodeText('sampleInput', key) && (
           <Input.TextArea

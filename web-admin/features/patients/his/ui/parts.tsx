@@ -1,6 +1,7 @@
 /** Components that several parts of the interfaces page use. */
 import { Alert } from 'antd';
 import type { ReactNode } from 'react';
+import { ONLY_CONNECTED } from '#cluster/schema/his-catalogue.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import type { NodeTest } from '../schemas.ts';
 import { findCause } from '../model/diagnose.ts';
@@ -31,6 +32,7 @@ export function TestResults({ results }: { readonly results: readonly NodeTest[]
     if (result === null)
       return <Alert key={nodeId} {...common} type="warning" title={t('interfaces.testNoNode', { node })} />;
     const { isOk, detail, durationMs } = result;
+    const passed = detail === ONLY_CONNECTED ? t('interfaces.onlyConnected') : detail;
     return (
       <Alert
         key={nodeId}
@@ -40,7 +42,7 @@ export function TestResults({ results }: { readonly results: readonly NodeTest[]
           node,
           ms: Math.round(durationMs),
         })}
-        description={isOk ? detail : <Diagnosis problem={detail} />}
+        description={isOk ? passed : <Diagnosis problem={detail} />}
       />
     );
   });

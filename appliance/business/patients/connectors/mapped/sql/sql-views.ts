@@ -96,6 +96,17 @@ class Row implements Item {
   }
 }
 
+/** Reads rows that were copied from a database client: a line of column names, and then the rows, with tabs or commas. */
+export function readCopiedRows(text: string): readonly Item[] {
+  const separator = text.includes('\t') ? '\t' : ',';
+  const [names = [], ...rows] = text
+    .split(/[\r\n]+/)
+    .filter(Boolean)
+    .map((line) => line.split(separator).map((value) => value.trim()));
+  const columns = names.map((name) => name.toLowerCase());
+  return rows.map((values) => new Row(columns, values));
+}
+
 export class SqlViews implements Transport {
   readonly #config: Config;
   readonly #context: AdapterContext;

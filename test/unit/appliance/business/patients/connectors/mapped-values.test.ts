@@ -1,6 +1,6 @@
 /** Reads values as Chinese hospital systems write them, through the real adapter and a loopback service. */
 import iconv from 'iconv-lite';
-import { takeSample } from '#appliance/business/patients/connectors/mapped/sample.js';
+import { takeSample } from '#appliance/business/patients/connectors/mapped/take-sample.js';
 import { findWrittenTime } from '#appliance/business/patients/connectors/mapped/written-time.js';
 import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import { parseInterface } from '#appliance/business/patients/connectors/interfaces/parse-interface.js';
@@ -324,8 +324,11 @@ spec('a mapped JSON service', (it) => {
     );
     const sample = (operation: object) =>
       takeSample(
-        parseInterface({ ...config, operations: [{ itemsPath: '$.data', ...operation }] }, [], 0),
-        { index: 0, input: PHONE },
+        {
+          config: parseInterface({ ...config, operations: [{ itemsPath: '$.data', ...operation }] }, [], 0),
+          index: 0,
+          input: PHONE,
+        },
         createContext(),
         () => Promise.reject(new Error('a patient has no SMS')),
       );

@@ -94,7 +94,7 @@ spec('SOAP adapter', (it) => {
       await adapter.listAppointments!(PATIENT, createExchange()),
       times.map(() => ({ ...APPOINTMENT, department: { code: '葉珅科', name: '葉珅科' } })),
     );
-    assert.equal(Object.keys(adapter), ['listAppointments', 'cancel']);
+    assert.equal(Object.keys(adapter), ['restoreRows', 'listAppointments', 'cancel']);
   });
 
   it('reads the 12-hour clock', async (t) => {
@@ -213,7 +213,7 @@ spec('SOAP adapter', (it) => {
         /^unknown.*DOCTYPE/,
       ],
       [{ body: result('AA', '&x;') }, /^unknown.*well-formed/],
-      [{ body: result('AA', '<b/>'.repeat(20_000)) }, /^unknown.*XML tags/],
+      [{ body: result('AA', '<b/>'.repeat(400_000)) }, /^unknown.*XML tags/],
       [{ body: result('AA', '<b>'.repeat(70) + '</b>'.repeat(70)) }, /^unknown.*too deeply/],
       [{ body: iconv.encode(result('AA', '王芳'), 'gbk') }, /^unknown.*character set/],
       [{ status: 500, body: result('AA') }, /^unknown: HTTP 500/],

@@ -12,7 +12,7 @@ const DECIDERS = `${OPERATORS} complianceOfficer securityAdministrator`;
 const RELEASED = {
   [OPERATORS]: 'restore rebuild endIsolation promote promoteOverride failback fullSite upgradeOverride',
   [`${OPERATORS} securityAdministrator`]: 'keyRotation',
-  [DECIDERS]: `general smsDestination smsWording hisDestination modelDestination confirmDate backupTarget
+  [DECIDERS]: `general smsDestination smsWording hisDestination hisSample modelDestination confirmDate backupTarget
     removeBackupTarget keepFewerBackups stopBackups downloadBackup saveKit changeUps changeNetwork`,
   [`${DECIDERS} auditAdministrator`]: 'consoleOverride',
   'dutyManager complianceOfficer': 'broadcast campaign',

@@ -160,16 +160,13 @@ spec('inbound HL7', (it) => {
 
   it('acknowledges only after the store has answered, and asks for a resend if it fails', async () => {
     const sink = new MemorySink();
-    let fail = (): void => undefined;
-    sink.accept = () =>
-      new Promise((_, reject) => {
-        fail = () => {
-          reject(new Error('no quorum'));
-        };
-      });
+    const storing = new Promise<(error: Error) => void>((resolve) => {
+      sink.accept = () => new Promise((_, reject) => resolve(reject));
+    });
     const answer = receive(frameOf('ADT^A08', PID), sink);
+    const fail = await storing;
     assert.is(await Promise.race([answer, setImmediate('waiting')]), 'waiting');
-    fail();
+    fail(new Error('no quorum'));
     assert.equal([(await answer).code, (await answer).condition], ['AR', '207']);
     sink.accept = () => Promise.resolve();
     assert.is((await receive(frameOf('ADT^A08|M1|P|2.5|||AL|AL', PID), sink)).code, 'CA');
