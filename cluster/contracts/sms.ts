@@ -10,8 +10,11 @@ export interface CallbackUse {
 }
 
 export interface SmsStatus {
-  /** As seen by this node. `unknown`: nothing was exchanged yet. `standby`: this site is not serving. */
-  readonly health: 'up' | 'down' | 'unknown' | 'disabled' | 'standby';
+  /**
+   * As seen by this node. `unknown`: nothing was exchanged yet. `standby`: this site is not serving. `degraded`: the
+   * gateway answers, but too many of the site's messages do not arrive.
+   */
+  readonly health: 'up' | 'degraded' | 'down' | 'unknown' | 'disabled' | 'standby';
   readonly problem: string | null;
   /** The backlog of the site. */
   readonly waiting: number;
@@ -48,6 +51,7 @@ export const SMS_CONTRACT = {
    * Stores up to 500 messages for sending. A key that was used before has no further effect. `about` is stored with a
    * message, so that its sender can tell what a reply refers to.
    * @param author The account that has chosen the recipient and the values of a single message.
+   * @param isResentBySender The sender itself queues another message after a receipt that reports a failure.
    * @returns The message IDs.
    * @throws SMS_DISABLED or SMS_INVALID, and then stores none of them. With an author also SMS_FOREIGN_NUMBER and
    *   SMS_RECIPIENT_LIMIT; without one, a message to a foreign number is stored and then fails.
@@ -56,6 +60,7 @@ export const SMS_CONTRACT = {
     author: optional(object({ accountId: id, isApiClient: boolean })),
     purpose: oneOf(...SMS_PURPOSES),
     validMs: integer(1000),
+    isResentBySender: optional(boolean),
     messages: array(
       object({ key: text(200), ...content, contact: optional(contact), about: optional(text(200)) }),
     ),

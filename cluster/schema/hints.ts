@@ -74,6 +74,14 @@ export const configHints = defineHints('config', {
     en: 'Enter the Authorization header, such as "Bearer {secret}", or leave it empty.',
     zh: '请填写 Authorization 头，例如“Bearer {secret}”，或留空。',
   },
+  smsParameterName: {
+    en: 'Enter the name from the provider’s documentation, such as mobile: letters, digits, _ and -.',
+    zh: '请填写服务商文档中的参数名，例如 mobile；可使用字母、数字、_ 和 -。',
+  },
+  smsStatusValues: {
+    en: 'Enter the values from the provider’s documentation, separated by commas.',
+    zh: '请填写服务商文档中的状态值，多个值用逗号分隔。',
+  },
   smsSuccessText: {
     en: 'Enter the text that a successful response contains, or leave it empty.',
     zh: '请填写成功应答包含的文字，或留空。',

@@ -21,6 +21,10 @@ const queueName = Type.Optional(
   Type.String({ pattern: '^[A-Za-z0-9-]{1,120}$', description: configHints.smsQueue.en }),
 );
 
+const parameterName = Type.Optional(
+  Type.String({ pattern: '^[A-Za-z][A-Za-z0-9_-]{0,39}$', description: configHints.smsParameterName.en }),
+);
+
 const GatewaySchema = Type.Object(
   {
     kind: Type.Enum(['smpp', 'http', 'aliyun', 'tencent', 'mas', 'cmpp2', 'cmpp3'], {
@@ -69,6 +73,17 @@ const GatewaySchema = Type.Object(
       }),
     ),
     successText: Type.Optional(text(200, configHints.smsSuccessText.en)),
+    /** `http` only: where its response has the ID that its receipts name, if that is not Wardline's own. */
+    responseIdName: parameterName,
+    /** `http` only: the parameters of its callbacks. The defaults are `from`, `text`, `id`, `id` and `status`. */
+    replyFromName: parameterName,
+    replyTextName: parameterName,
+    replyIdName: parameterName,
+    receiptIdName: parameterName,
+    receiptStatusName: parameterName,
+    /** `http` only: values of the status, separated by commas. They replace Kannel's numbers. */
+    deliveredStatus: Type.Optional(text(200, configHints.smsStatusValues.en)),
+    failedStatus: Type.Optional(text(200, configHints.smsStatusValues.en)),
     /** The addresses from which callbacks are accepted. A wider network would include the staff's desks. */
     callbackSources: Type.Optional(
       Type.Array(

@@ -5,7 +5,10 @@ import { CLOUD_ACCOUNT, CLOUD_QUEUES, CLOUD_SIGNATURE } from '#ops/tooling/lab/s
 import { CloudSmsProvider } from '#ops/tooling/lab/sms/cloud-sms-provider.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
+import { SmsScene } from '#test/support/business/sms-scene.js';
+import { serveHttp } from '#test/support/business/web-adapters.js';
 import { approvePending } from '#test/support/panel/approve-pending.js';
+import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { waitFor } from '#test/support/wait.js';
@@ -67,5 +70,36 @@ spec('the SMS page', { deadlineMs: 120_000 }, (it) => {
     await page.getByRole('dialog').getByRole('button').click();
     await page.getByRole('tab', { name: '连接能力' }).click();
     await page.getByText('请添加模板 identity-code').waitFor();
+  });
+
+  it("shows that messages do not arrive, and saves an HTTP gateway's own names", async (t) => {
+    const { client: database } = await startRqlited(t);
+    const { url } = await serveHttp(t, () => ({ status: 402 }));
+    const scene = await SmsScene.open(t, database, { kind: 'http', url: `${url}/?to={number}&text={text}` });
+    await scene.queue([NUMBER]);
+    await waitFor('the alarm', async () => {
+      scene.skip(60_000);
+      await scene.tick();
+      return (await scene.a.panel('status')).sms?.health === 'degraded';
+    });
+    const pages = await PagesBrowser.open({ roles: ['operations'], width: 1366, height: 1300, database });
+    t.defer(() => pages.close());
+    const { page, panel } = pages;
+    for (const name of ['reloadSettings', 'status'])
+      panel.answers.set(name, scene.a.business.panelMethods[name]);
+    await pages.goTo('sms');
+    await pages.setLanguage('zh');
+    await pages.show({});
+    await page.getByText('短信送达异常').first().waitFor();
+    await page.getByRole('tab', { name: '设置' }).last().click();
+    await page.getByLabel('回复：号码参数名').fill('mobile');
+    const save = () => page.getByRole('button', { name: /保\s?存$/ }).click();
+    await save();
+    await page.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
+    await approvePending(panel);
+    await save();
+    await page.getByText('5 秒内在所有节点生效').waitFor();
+    await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/sms-http.png`, fullPage: true });
+    assert.is((await readSmsSettings(scene.a.admin)).settings.gateway.replyFromName, 'mobile');
   });
 });

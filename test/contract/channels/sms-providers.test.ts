@@ -409,8 +409,8 @@ spec('SMS providers', { deadlineMs: 60_000 }, (it, before) => {
     );
     await node.panel('queueSms', notice);
     await scene.untilTrue(
-      'it has failed',
-      async () => (await listMessages(node.admin, { state: 'failed' }))[0]?.problem === 'noReplies',
+      'it is held back',
+      async () => (await listMessages(node.admin, { state: 'waiting' }))[0]?.problem === 'noReplies',
     );
     assert.not.match(JSON.stringify(scene.centre.smsReceived()), '回复');
   });

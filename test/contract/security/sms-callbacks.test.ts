@@ -160,7 +160,7 @@ spec('SMS callbacks behind a proxy', { deadlineMs: 60_000 }, (it, before) => {
     const { scene, token, post } = await open(t);
     const isRaised = async (): Promise<boolean> => {
       await scene.tick();
-      return (await scene.b.panel('status')).alarms.some(({ code }) => code === 'smsNoReceipts');
+      return (await scene.b.panel('status')).alarms.some(({ code }) => code === 'smsNotArriving');
     };
     const numbers = Array.from({ length: 20 }, (_, index) => String(13_900_000_000 + index));
     await scene.queue(numbers, '好的，按不紧急处理。如果选错了或情况加重，请随时回复1。');
@@ -168,11 +168,12 @@ spec('SMS callbacks behind a proxy', { deadlineMs: 60_000 }, (it, before) => {
     assert.not(await isRaised());
     scene.skip(16 * 60_000);
     assert.ok(await isRaised());
-    const [{ gateway_id: id } = {}] = await scene.a.admin.store.read([
-      'SELECT gateway_id FROM sms_submissions',
-    ]);
-    await post(token, [{ biz_id: id, success: true }]);
-    await scene.until({ sent: 19, delivered: 1 });
+    const rows = await scene.a.admin.store.read(['SELECT gateway_id FROM sms_submissions']);
+    await post(
+      token,
+      rows.map(({ gateway_id: id }) => ({ biz_id: id, success: true })),
+    );
+    await scene.until({ delivered: 20 });
     assert.not(await isRaised());
   });
 });

@@ -222,7 +222,7 @@ async function handOver(
       ...(!['broadcast', 'followUp'].includes(settings.kind) && { about: id }),
       ...(contact && { contact }),
     }));
-    await sms.queue({ purpose, validMs, messages }, planRest);
+    await sms.queue({ purpose, validMs, messages, isResentBySender: true }, planRest);
   } else {
     const calls = keyed.map(({ key, number, values, contact, texts }) => ({
       key,

@@ -21,6 +21,7 @@ import type { Routing } from '#cluster/schema/routing.js';
 import { mainDepartmentOf } from '#firmware-config/derive/dispatch-settings.js';
 import { WITHDRAWN } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';
+import { findRetryPauseMs } from '../sms/delivery-rules.js';
 import { decideNoticeOutcome } from './clinic/clinic-rules.js';
 import type { Recipient } from './recipient-store.js';
 import { campaignHints } from './model/hints.js';
@@ -158,6 +159,13 @@ export function decideRetry(
   };
 }
 
+/** After a receipt that reports a failure, the recipient waits again, so that every check applies to the next SMS. */
+function decideResending(failed: Recipient, nowWallMs: number): Recipient {
+  const { problem, attempts, expiresWallMs } = failed;
+  const dueWallMs = nowWallMs + (findRetryPauseMs('undelivered', problem ?? '', attempts) ?? Infinity);
+  return dueWallMs < (expiresWallMs ?? Infinity) ? { ...failed, state: 'waiting', dueWallMs } : failed;
+}
+
 /** Applies the latest state of a recipient's SMS or automated call. */
 export function decideOutcome(
   recipient: Recipient,
@@ -196,7 +204,7 @@ export function decideOutcome(
     case 'noAnswer':
       return decideRetry({ ...recipient, attempts }, news, settings, nowWallMs);
     case 'failed':
-      if (channel === 'sms') return counted('failed', 'undelivered');
+      if (channel === 'sms') return decideResending(counted('failed', 'undelivered'), nowWallMs);
       return decideRetry({ ...recipient, attempts }, 'undelivered', settings, nowWallMs);
     case 'optedOut':
       return { ...recipient, state: 'cancelled', result: 'doNotContact' };

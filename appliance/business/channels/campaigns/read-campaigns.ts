@@ -5,6 +5,8 @@ import { Timestamps } from '../../base/hl7/timestamp.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import { canHisSupply } from '../../patients/access/his-features.js';
 import { previewSms, readSmsObstacles } from '../sms/preview-sms.js';
+import { GRACE_MS, readDeliveryFault } from '../sms/read-delivery.js';
+import { smsSettings } from '../sms/sms-settings.js';
 import { callTemplateOf, sampleSms, sampleValues, writeText } from './campaign-messages.js';
 import { untilHolidayMs, untilQuietMs } from './campaign-rules.js';
 import { CampaignStore } from './campaign-store.js';
@@ -27,12 +29,29 @@ export async function readObstacles(context: DataContext): Promise<(campaign: Ca
   };
 }
 
+const REFUSED = `SELECT campaign_id AS id, MAX(m.problem) AS problem /* string */
+  FROM sms_messages m INDEXED BY sms_messages_state CROSS JOIN campaign_recipients ON delivery_id = m.id
+  WHERE m.state IN ('waiting', 'sending') AND m.problem IS NOT NULL AND m.created_wall_ms <= ? GROUP BY campaign_id`;
+
+/** The provider may refuse one campaign's template, while too many other messages arrive for the site's alarm. */
+async function readSmsProblems(context: DataContext): Promise<(campaign: Campaign) => string | null> {
+  const [refused, fault] = await Promise.all([
+    context.store.readReplica([REFUSED, nowOf(context.clock) - GRACE_MS]),
+    smsSettings.readReplica(context).then((active) => readDeliveryFault(context, active)),
+  ]);
+  return ({ id, state, settings }) =>
+    state === 'running' && settings.channels.includes('sms')
+      ? ((refused.find((one) => one.id === id) ?? fault)?.problem ?? null)
+      : null;
+}
+
 /** @returns A function that adds its progress to one of the campaigns. */
 async function readProgress(context: DataContext, ids: readonly string[]) {
   const source = new NumberPlanSource(context.store);
-  const [countsOf, obstacleOf] = await Promise.all([
+  const [countsOf, obstacleOf, smsProblemOf] = await Promise.all([
     new CampaignStore(context).readCounts(ids),
     readObstacles(context),
+    readSmsProblems(context),
     source.load(),
   ]);
   const timestamps = new Timestamps(context.timeZone);
@@ -42,6 +61,7 @@ async function readProgress(context: DataContext, ids: readonly string[]) {
       untilQuietMs(campaign.settings, nowOf(context.clock), timestamps) === 0 ||
       untilHolidayMs(campaign.settings, source.routing, nowOf(context.clock), context.timeZone) === 0,
     obstacle: obstacleOf(campaign),
+    smsProblem: smsProblemOf(campaign),
     counts: countsOf(campaign.id),
   });
 }

@@ -33,6 +33,8 @@ export interface CampaignProgress extends Campaign {
   readonly isQuiet: boolean;
   /** While there is one, the campaign cannot be started or resumed. */
   readonly obstacle: Obstacle | null;
+  /** Why the SMS of a running campaign do not arrive. */
+  readonly smsProblem: string | null;
   readonly counts: readonly {
     readonly channel: CampaignChannel;
     readonly state: RecipientState;

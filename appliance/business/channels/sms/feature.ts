@@ -25,6 +25,7 @@ import {
   invalid,
   type SmsObstacle,
 } from './compose-sms.js';
+import type { DeliveryFault } from './delivery-rules.js';
 import { readCallback } from './gateways/http-gateway.js';
 import { storeEvent } from './gateways/sms-gateway.js';
 import { TEXT_TEMPLATE, type SmsAbility } from './model/abilities.js';
@@ -33,12 +34,13 @@ import { usesCallbacks } from './model/providers.js';
 import { isFreeText } from './model/free-text.js';
 import { draftSms, type SmsContent, type SmsDraft } from './model/sms-draft.js';
 import { PROTOCOLS } from './providers/index.js';
+import { readDeliveryFault } from './read-delivery.js';
 import { makeReportLink } from './report-link.js';
 import { assertAccepted, decideCallback } from './sms-callbacks.js';
 import { SmsFetcher } from './sms-fetcher.js';
 import { SmsInbox } from './sms-inbox.js';
 import { SmsOutbox, type Backlog, type OutgoingSms } from './sms-outbox.js';
-import { applyReceipts, hasDueReceipts, haveReceiptsStopped, readNextReceiptWallMs } from './sms-receipts.js';
+import { applyReceipts, hasDueReceipts, readNextReceiptWallMs } from './sms-receipts.js';
 import { idOf, smsIdOf } from './sms-rows.js';
 import { isReachable, SmsSender, type Link } from './sms-sender.js';
 import type { CopyOf } from '../../base/settings.js';
@@ -46,6 +48,7 @@ import { abilitiesOf, smsSettings } from './sms-settings.js';
 
 const QUEUED_AT_ONCE_MAX = 500;
 const DOWN_ALARM_MS = 60_000;
+const DELIVERY_CHECK_MS = 30_000;
 const REPORT_LINK_MINUTES = 30;
 /** Lets the receipts of a broadcast share a commit. */
 const RECEIPT_PAUSE_MS = 100;
@@ -67,7 +70,7 @@ export class SmsFeature implements Feature {
   #lastWorkedMs: number;
   /** Tells an operator which address to name, and whether the gateway has its new token. */
   #lastCallback: CallbackUse | undefined;
-  #haveReceiptsStopped = false;
+  #fault: DeliveryFault | undefined;
   #isStopped = false;
 
   constructor(context: FeatureContext, check: SendCheck) {
@@ -110,6 +113,7 @@ export class SmsFeature implements Feature {
   get jobs(): readonly Job[] {
     return [
       { name: 'sms-backlog', topics: ['config_versions', 'sms_messages'], run: () => this.#readBacklog() },
+      { name: 'sms-delivery', topics: ['config_versions', 'sms_messages'], run: () => this.#readDelivery() },
       {
         name: 'sms-receipts',
         scope: 'site',
@@ -137,6 +141,8 @@ export class SmsFeature implements Feature {
     };
     if (!this.#settings.active.settings.isEnabled) return { health: 'disabled', ...rest };
     if (!this.#context.isServing()) return { health: 'standby', ...rest };
+    if (this.#fault !== undefined && typeof problem !== 'string')
+      return { health: 'degraded', ...rest, problem: this.#fault.problem };
     if (problem === undefined) return { health: 'unknown', ...rest };
     return { health: problem === null ? 'up' : 'down', ...rest };
   }
@@ -147,10 +153,18 @@ export class SmsFeature implements Feature {
 
   get alarms(): BusinessStatus['alarms'] {
     const { health, problem } = this.status;
+    const fault = health === 'standby' ? undefined : this.#fault;
     const isLasting = this.#context.clock.monotonicMs() - this.#lastWorkedMs >= DOWN_ALARM_MS;
     return [
       ...(health === 'down' && isLasting ? [{ code: 'smsGatewayDown', detail: problem ?? '' }] : []),
-      ...(this.#haveReceiptsStopped ? [{ code: 'smsNoReceipts', detail: '' }] : []),
+      ...(fault
+        ? [
+            {
+              code: 'smsNotArriving',
+              detail: `${String(fault.missing)}/${String(fault.total)}: ${fault.problem}`,
+            },
+          ]
+        : []),
       ...this.#fetchers.flatMap(({ alarms }) => alarms),
     ];
   }
@@ -176,7 +190,7 @@ export class SmsFeature implements Feature {
    * @param planRest Given the message IDs, returns statements that run afterwards in the same transaction.
    */
   async queue(
-    { purpose, validMs, messages, author }: ParamsOf<SmsContract['queueSms']>,
+    { purpose, validMs, messages, author, isResentBySender }: ParamsOf<SmsContract['queueSms']>,
     planRest?: (ids: readonly string[]) => readonly Statement[],
   ): Promise<readonly string[]> {
     const link = await this.#getLink();
@@ -185,7 +199,12 @@ export class SmsFeature implements Feature {
       throw invalid('messages', `Give 1 to ${String(QUEUED_AT_ONCE_MAX)} messages.`);
     const outgoing: OutgoingSms[] = [];
     for (const draft of messages) {
-      const content = { ...this.#compose(draft), contact: draft.contact, about: draft.about };
+      const content = {
+        ...this.#compose(draft),
+        contact: draft.contact,
+        about: draft.about,
+        isResentBySender,
+      };
       // An author is told at once. Any other message that cannot go out is listed as failed.
       if (author !== undefined) this.#checkConnection(content);
       const authorId = author && (await this.#admitAuthor(author, draft, content, link));
@@ -303,13 +322,16 @@ export class SmsFeature implements Feature {
     await this.#numberPlan.load();
     this.#backlog = await this.#outbox.readBacklog();
     void this.#connector.run();
-    // A mistyped URL or a broken proxy loses replies too, and shows in no request. A plain HTTP gateway may send no receipts.
-    const { isEnabled, gateway } = this.#settings.active.settings;
-    const expectsReceipts =
-      isEnabled && usesCallbacks(gateway.kind) && gateway.kind !== 'http' && this.can('receipts');
-    this.#haveReceiptsStopped = expectsReceipts && (await haveReceiptsStopped(this.#context));
     if (this.#backlog.hasExpired && this.#context.isServing()) await this.#outbox.expire();
     return this.#backlog.dueWallMs;
+  }
+
+  async #readDelivery(): Promise<number> {
+    await this.#settings.load();
+    const { active } = this.#settings;
+    this.#fault = await readDeliveryFault(this.#context, active);
+    // A message becomes overdue without any change in the store.
+    return active.settings.isEnabled ? nowOf(this.#context.clock) + DELIVERY_CHECK_MS : IDLE;
   }
 
   /** Only a message tests an HTTP gateway. If none is waiting, the next one must be let through to show a recovery. */
@@ -407,12 +429,15 @@ export class SmsFeature implements Feature {
     this.#lastCallback = { source, wallMs, hasEarlierToken: verdict === 'earlier' };
     const provider = await PROTOCOLS[active.settings.gateway.kind]();
     if (!('readEvent' in provider)) throw businessErrors.SMS_NOT_FOUND();
-    const events = readCallback(provider, body);
+    const events = readCallback(provider, body, active.settings.gateway);
     for (const batch of batchesOf(events, QUEUED_AT_ONCE_MAX))
       await Promise.all(batch.map((event) => storeEvent(this.#inbox, event)));
     // After an error the provider repeats the whole callback, so one with a readable entry is acknowledged.
     if (events.length > 0 && events.every(({ kind }) => kind === 'unreadable'))
-      throw invalid('body', 'Give a receipt or a reply in the format of the chosen provider.');
+      throw invalid(
+        'body',
+        'Give a receipt or a reply in the format of the chosen provider. For an HTTP gateway, set its parameter names and status values under SMS → Settings.',
+      );
     return provider.acknowledgement;
   }
 }

@@ -12,16 +12,18 @@ import type { Statement } from '#cluster/store/store-port.js';
 import { openGenuine } from '#cluster/store/data-key-port.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { SendBar } from '../../base/send-check.js';
+import { findRetryPauseMs } from './delivery-rules.js';
 import type { SubmitResult } from './gateways/sms-gateway.js';
 import { normaliseId } from './match-receipt.js';
 import type { SmsContent } from './model/sms-draft.js';
-import { HAS_NO_BUDGET, OPTIONAL_PRIORITY, SMS_FIELD } from './sms-rows.js';
+import { HAS_NO_BUDGET, idOf, OPTIONAL_PRIORITY, SMS_FIELD } from './sms-rows.js';
 
 export interface OutgoingSms {
   readonly id: string;
   readonly content: SmsContent & {
     readonly contact?: CountedContact | undefined;
     readonly about?: string | undefined;
+    readonly isResentBySender?: boolean | undefined;
   };
   /** The account whose limit of recipients the message counts towards. */
   readonly authorId?: string | undefined;
@@ -29,8 +31,15 @@ export interface OutgoingSms {
 
 export interface Claim {
   readonly token: string;
-  /** `isOptional` is false for alerts and for what the patient has asked for. */
-  readonly messages: readonly (OutgoingSms & Readonly<Record<'isOptional' | 'isReply', boolean>>)[];
+  readonly messages: readonly (OutgoingSms & {
+    /** False for alerts and for what the patient has asked for. */
+    readonly isOptional: boolean;
+    readonly isReply: boolean;
+    /** Includes this one. */
+    readonly attempts: number;
+    /** The ID that the gateway is given. It is new once it has been accepted, so that no old receipt fits it. */
+    readonly requestId: string;
+  })[];
 }
 
 export type SendResult = SubmitResult | { readonly outcome: 'barred'; readonly problem: SendBar };
@@ -48,7 +57,6 @@ export interface Backlog {
 /** The daily limit of a number guards these against abuse. Outreach has the patient's contact limit instead. */
 const LIMITED: readonly SmsPurpose[] = ['code', 'notice'];
 const CLAIM_MS = 120_000;
-const RETRY_MS = 5000;
 const CLOCK_MARGIN_MS = 100;
 
 const OF_NUMBER = 'number_hash IN (SELECT value FROM json_each(?2))';
@@ -73,8 +81,8 @@ const WORK: AtMostOnce<'sms_messages'> = {
 // The next two statements take their rows as JSON. Every node parses and compiles each statement, with its triggers, so
 // one statement for a batch costs much less than one for each message.
 /** The sender knows the outcome better than the expiry of its claim. */
-const END = `UPDATE sms_messages SET problem = given.value ->> 'problem', parts = given.value ->> 'parts',
-    due_wall_ms = ? + ${String(RETRY_MS)} * MIN(attempts, 12),
+const END = `UPDATE sms_messages SET problem = given.value ->> 'problem', parts = MAX(parts, given.value ->> 'parts'),
+    due_wall_ms = ? + IFNULL(given.value ->> 'pauseMs', 0),
     state = iif(given.value ->> 'state' = 'waiting' AND priority >= ${String(OPTIONAL_PRIORITY)}
       AND (SELECT is_opted_out FROM sms_opt_outs o WHERE o.number_hash = sms_messages.number_hash),
       'optedOut', given.value ->> 'state')
@@ -95,13 +103,17 @@ const ANSWERS = `SELECT (SELECT COUNT(*) FROM sms_messages INDEXED BY sms_messag
   FROM (SELECT MAX(created_wall_ms) AS wall_ms FROM sms_messages INDEXED BY sms_messages_number
     WHERE ${OF_NUMBER} AND state = 'received') last
   WHERE last.wall_ms > ?1`;
-const STATE_AFTER = {
-  sent: 'sent',
-  notSent: 'waiting',
-  refused: 'failed',
-  unknown: 'unknown',
-  barred: 'cancelled',
-} as const;
+
+/** @param attempts Undefined for a message that is never retried. */
+function decideEnd(result: SendResult, attempts: number | undefined) {
+  if (result.outcome === 'sent') return { state: 'sent' };
+  const { outcome, problem } = result;
+  if (outcome === 'unknown') return { state: 'unknown', problem };
+  if (outcome === 'barred')
+    return problem === 'doNotContact' ? { state: 'optedOut' } : { state: 'cancelled', problem };
+  const pauseMs = attempts === undefined ? undefined : findRetryPauseMs(outcome, problem, attempts);
+  return { state: pauseMs === undefined ? 'failed' : 'waiting', problem, pauseMs };
+}
 
 export class SmsOutbox {
   readonly #context: FeatureContext;
@@ -143,7 +155,6 @@ export class SmsOutbox {
     result: SubmitResult,
     startedWallMs: number,
   ): Promise<void> {
-    const final = result.outcome === 'notSent' ? ({ ...result, outcome: 'refused' } as const) : result;
     return this.#context.store.write([
       this.#planAdd(message, { purpose, validMs: 0, limit: null, state: 'sending' }),
       // The other node may already have stored the receipt, with the time of its own clock.
@@ -152,7 +163,7 @@ export class SmsOutbox {
         startedWallMs - CLOCK_MARGIN_MS,
         message.id,
       ],
-      ...this.#planEnd(null, new Map([[message.id, final]])),
+      ...this.#planEnd(undefined, new Map([[message.id, result]])),
     ]);
   }
 
@@ -171,8 +182,10 @@ export class SmsOutbox {
       orderBy: 'priority, created_wall_ms',
       set: ['claimed_wall_ms = ?, attempts = attempts + 1', now],
     });
-    const messages = openGenuine(rows, ({ id, priority, sealed }) => ({
-      id: id,
+    const messages = openGenuine(rows, ({ id, priority, attempts, parts, sealed }) => ({
+      id,
+      attempts,
+      requestId: parts === 0 ? id : idOf(`${id} ${String(attempts)}`),
       isOptional: priority >= OPTIONAL_PRIORITY,
       isReply: SMS_PURPOSES[priority] === 'reply',
       content: JSON.parse(dataKey.decrypt(SMS_FIELD, sealed)) as OutgoingSms['content'],
@@ -180,8 +193,8 @@ export class SmsOutbox {
     return { token, messages };
   }
 
-  end({ token }: Claim, results: ReadonlyMap<string, SendResult>): Promise<void> {
-    return this.#context.store.write(this.#planEnd(token, results));
+  end(claim: Claim, results: ReadonlyMap<string, SendResult>): Promise<void> {
+    return this.#context.store.write(this.#planEnd(claim, results));
   }
 
   expire(): Promise<void> {
@@ -234,14 +247,12 @@ export class SmsOutbox {
     ];
   }
 
-  #planEnd(token: string | null, results: ReadonlyMap<string, SendResult>): readonly Statement[] {
+  #planEnd(claim: Claim | undefined, results: ReadonlyMap<string, SendResult>): readonly Statement[] {
     const now = nowOf(this.#context.clock);
     const ends = [...results].map(([id, result]) => {
       const gatewayIds = result.outcome === 'sent' ? result.gatewayIds : [];
-      const problem = result.outcome === 'sent' ? null : result.problem;
-      if (result.outcome === 'barred' && problem === 'doNotContact')
-        return { id, state: 'optedOut', parts: 0, gatewayIds };
-      return { id, state: STATE_AFTER[result.outcome], problem, parts: gatewayIds.length, gatewayIds };
+      const attempts = claim?.messages.find((one) => one.id === id)?.attempts;
+      return { id, ...decideEnd(result, attempts), parts: gatewayIds.length, gatewayIds };
     });
     const links = JSON.stringify(
       ends.flatMap(({ id, gatewayIds }) =>
@@ -249,7 +260,7 @@ export class SmsOutbox {
       ),
     );
     return [
-      [END, now, JSON.stringify(ends, ['id', 'state', 'problem', 'parts']), token],
+      [END, now, JSON.stringify(ends, ['id', 'state', 'problem', 'parts', 'pauseMs']), claim?.token ?? null],
       [LINK, links],
     ];
   }

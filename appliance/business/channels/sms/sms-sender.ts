@@ -163,7 +163,7 @@ export class SmsSender {
     };
     const work = async (): Promise<void> => {
       for (const message of waiting) {
-        const { id, content, isOptional } = message;
+        const { id, requestId, content, isOptional } = message;
         const obstacle =
           (await this.#checkLink(link, message)) ?? (isOptional ? await findObstacle(id) : undefined);
         if (obstacle !== undefined) {
@@ -173,7 +173,7 @@ export class SmsSender {
         if (clock.monotonicMs() > endMs) failure ??= 'the gateway is too slow';
         const result =
           failure === undefined
-            ? await gateway.submit(id, content)
+            ? await gateway.submit(requestId, content)
             : ({ outcome: 'notSent', problem: failure } as const);
         if (result.outcome === 'notSent' || result.outcome === 'unknown') failure = result.problem;
         results.set(id, result);
@@ -184,6 +184,7 @@ export class SmsSender {
     const hasAnswer = [...results.values()].some(
       (result) =>
         result.outcome === 'sent' ||
+        result.outcome === 'undelivered' ||
         (result.outcome === 'refused' && result !== FOREIGN && result !== NO_REPLIES),
     );
     if (failure !== undefined || hasAnswer) this.problem = failure ?? null;

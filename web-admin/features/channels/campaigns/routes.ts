@@ -140,6 +140,7 @@ const PROGRESS = {
   obstacle: nullable(
     Type.Enum(OBSTACLES, { description: 'What the HIS or the SMS connection lacks for it.' }),
   ),
+  smsProblem: nullable(Type.String({ description: 'Why the SMS of a running campaign do not arrive.' })),
   counts: Type.Array(
     Type.Object({ channel: Channel, state: State, result: nullable(Result), count: Type.Integer() }),
   ),

@@ -4,8 +4,8 @@ import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 export const messages = {
   'nav.sms': { en: 'SMS', zh: '短信' },
   'sms.help': {
-    en: 'Text messages to and from patients. The counts cover the last 24 hours. While the gateway is down, messages wait until they expire.',
-    zh: '发给患者和来自患者的短信。统计为最近 24 小时。网关故障时短信排队等待，过期后不再发送。',
+    en: 'Text messages to and from patients. The counts cover the last 24 hours. A message is retried until it expires, unless its number is at fault.',
+    zh: '发给患者和来自患者的短信。统计为最近 24 小时。除号码本身的问题外，未送达的短信会持续重试直至过期。',
   },
   'sms.disabled': {
     en: 'SMS is not enabled. An operator can enter the gateway under “Settings” and enable it.',
@@ -299,6 +299,14 @@ export const messages = {
   'smsField.body': { en: 'Body (JSON or form; empty for GET)', zh: '请求体（JSON 或表单；留空则用 GET）' },
   'smsField.authorization': { en: 'Authorization header', zh: 'Authorization 头' },
   'smsField.successText': { en: 'Text of a successful response', zh: '成功应答包含的文字' },
+  'smsField.responseIdName': { en: 'Response: name of the ID', zh: '应答：消息 ID 字段名' },
+  'smsField.replyFromName': { en: 'Reply: name of the number', zh: '回复：号码参数名' },
+  'smsField.replyTextName': { en: 'Reply: name of the text', zh: '回复：内容参数名' },
+  'smsField.replyIdName': { en: 'Reply: name of the ID', zh: '回复：ID 参数名' },
+  'smsField.receiptIdName': { en: 'Receipt: name of the ID', zh: '回执：消息 ID 参数名' },
+  'smsField.receiptStatusName': { en: 'Receipt: name of the status', zh: '回执：状态参数名' },
+  'smsField.deliveredStatus': { en: 'Statuses for “delivered”', zh: '表示已送达的状态值' },
+  'smsField.failedStatus': { en: 'Statuses for “failed”', zh: '表示失败的状态值' },
   'smsField.callbackSources': {
     en: 'Addresses from which the gateway reports replies and receipts',
     zh: '网关回调（回复和回执）的来源地址',
@@ -307,6 +315,7 @@ export const messages = {
   'smsField.region': { en: 'Region', zh: '地域' },
   'smsField.caCertificate': { en: 'CA certificate, for a private CA', zh: 'CA 证书（私有 CA 时填写）' },
   'smsHealth.up': { en: 'Connected', zh: '已连接' },
+  'smsHealth.degraded': { en: 'SMS not arriving', zh: '短信送达异常' },
   'smsHealth.down': { en: 'Failing', zh: '故障' },
   'smsHealth.unknown': { en: 'Not used yet', zh: '尚未使用' },
   'smsHealth.disabled': { en: 'Disabled', zh: '未启用' },
@@ -324,6 +333,8 @@ export const messages = {
     en: 'It asks for a reply, which cannot arrive',
     zh: '内容要求回复，但当前收不到回复',
   },
+  'sendProblem.noReceipt': { en: 'No receipt has come', zh: '未收到回执' },
+  'sendProblem.notTried': { en: 'No node is sending', zh: '没有节点在发送' },
   'sendProblem.deceased': { en: 'The patient has died', zh: '患者已故' },
   'sendProblem.contactLimit': {
     en: 'The patient has reached the contact limit',
@@ -379,13 +390,13 @@ export const messages = {
     en: 'Look up the error code in the manual, and check the provider’s console for replies that are missing under “SMS”.',
     zh: '请在手册中查询错误代码，并到服务商控制台核对“短信”页是否缺少回复。',
   },
-  'alarm.business.smsNoReceipts': {
-    en: 'No receipt has come for the last 20 SMS',
-    zh: '最近 20 条短信均未收到回执',
+  'alarm.business.smsNotArriving': {
+    en: 'Too many SMS are not arriving',
+    zh: '未送达的短信比例过高',
   },
-  'alarm.business.smsNoReceipts.next': {
-    en: 'Patients’ replies may not arrive either. Check the provider’s settings and the proxy, and send a test message.',
-    zh: '患者的回复可能同样收不到。请检查服务商的设置和反向代理，并发送测试短信。',
+  'alarm.business.smsNotArriving.next': {
+    en: 'Open “SMS” for the cause, and ask the provider about its code. Without receipts, replies may be lost too: check the callback URL and the proxy. Then send a test message.',
+    zh: '请在“短信”页查看原因，并向服务商查询该代码。如果没有回执，患者回复可能同样收不到，请检查回调地址和反向代理。处理后请发送测试短信。',
   },
   'alarm.business.smsFetchFailing': {
     en: 'Node {node} cannot fetch SMS replies or receipts',

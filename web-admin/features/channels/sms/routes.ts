@@ -79,7 +79,7 @@ const NodeStatus = Type.Object({
   nodeId: Type.String(),
   result: nullable(
     Type.Object({
-      health: Type.Enum(['up', 'down', 'unknown', 'disabled', 'standby']),
+      health: Type.Enum(['up', 'degraded', 'down', 'unknown', 'disabled', 'standby']),
       problem: nullable(Type.String()),
       waiting: Type.Integer(),
       oldestWallMs: nullable(Type.Number()),
@@ -95,13 +95,16 @@ const NodeStatus = Type.Object({
 
 /** A reply is cut later. Refusing a long or odd field here would lose it without an alarm. */
 const callbackField = Type.Optional(Type.String({ maxLength: maxHeaderSize }));
-const CallbackQuery = Type.Object({
-  token: Type.String({ minLength: 1, maxLength: 100 }),
-  id: callbackField,
-  status: callbackField,
-  from: callbackField,
-  text: callbackField,
-});
+const CallbackQuery = Type.Object(
+  {
+    token: Type.String({ minLength: 1, maxLength: 100 }),
+    id: callbackField,
+    status: callbackField,
+    from: callbackField,
+    text: callbackField,
+  },
+  { additionalProperties: true },
+);
 const Acknowledgement = Type.Record(
   Type.String(),
   Type.Union([Type.String(), Type.Number(), Type.Boolean()]),
@@ -358,7 +361,7 @@ export const routes = {
   }),
   'GET /api/sms/callback': route({
     summary:
-      'For an HTTP gateway: report a reply (from, text and optionally id) or a receipt (id and status)',
+      'For an HTTP gateway: report a reply (from, text and optionally id) or a receipt (id and status); the settings can name other parameters',
     access: 'public',
     isWebhook: true,
     query: CallbackQuery,

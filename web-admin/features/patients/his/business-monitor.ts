@@ -17,7 +17,7 @@ const SITE_WIDE: readonly string[] = [
   'hisUnindexed',
   'phoneCodeBudget',
   'phoneCodeSource',
-  'smsNoReceipts',
+  'smsNotArriving',
   'surgeRunning',
 ];
 

@@ -55,7 +55,7 @@ export interface HttpProvider {
   /** @returns Undefined if the body says nothing about the message. The HTTP status then decides. */
   readResponse(body: string, status: number, message: HttpMessage): SubmitResult | undefined;
   /** Reads one entry of a callback. */
-  readonly readEvent: (fields: Fields) => InboundEvent;
+  readonly readEvent: (fields: Fields, settings?: Account['settings']) => InboundEvent;
   /** For a provider from which replies and receipts can be fetched. @returns Undefined if the account has no such queue. */
   readonly openQueue?: (name: QueueName, client: QueueClient) => ProviderQueue | undefined;
   /** The response without which the provider repeats a callback. */
@@ -73,10 +73,14 @@ export function fieldsOf(entry: unknown): Fields {
 }
 
 /** @param body A JSON object, a JSON array of them, or a form. */
-export function readCallback(provider: HttpProvider, body: string): readonly InboundEvent[] {
+export function readCallback(
+  provider: HttpProvider,
+  body: string,
+  settings: Account['settings'],
+): readonly InboundEvent[] {
   const parsed = findJsonBody(body) ?? Object.fromEntries(new URLSearchParams(body));
   return [parsed].flat().map((entry) => {
-    const event = provider.readEvent(fieldsOf(entry));
+    const event = provider.readEvent(fieldsOf(entry), settings);
     return event.kind === 'receipt' && event.gatewayId.length > ID_LENGTH_MAX
       ? { kind: 'unreadable' }
       : event;

@@ -2,14 +2,20 @@
 import type { Clock } from '#cluster/base/clock.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import type { SmsGatewaySettings } from '#cluster/schema/sms.js';
+import type { Setback } from '../delivery-rules.js';
 import type { SmsContent } from '../model/sms-draft.js';
 
 /** A problem is stored in clear, so it holds codes and addresses, never a response's free text. */
 export type SubmitResult =
   /** One ID for each part. Receipts refer to them. */
   | { readonly outcome: 'sent'; readonly gatewayIds: readonly string[] }
-  /** Only `notSent` may be retried. `refused` concerns this message, and the others concern the gateway. */
-  | { readonly outcome: 'notSent' | 'refused' | 'unknown'; readonly problem: string };
+  /**
+   * - `notSent`: the gateway cannot take any message now.
+   * - `refused`: it has not taken this one.
+   * - `undelivered`: it reports a failure, but may have begun to send.
+   * - `unknown`: there is no answer about the message, so it is never sent again.
+   */
+  | { readonly outcome: Setback | 'unknown'; readonly problem: string };
 
 export interface InboundSms {
   readonly from: string;
@@ -87,14 +93,21 @@ export function safeCode(code: unknown): string {
   return typeof code === 'string' && /^[\w.:-]{1,80}$/.test(code) && !/\d{7}/.test(code) ? code : 'error';
 }
 
+/**
+ * Reads the code of a failure in a receipt. Undefined if it does not say that the message is lost, because a retry could
+ * then reach the patient twice. With the last three, Aliyun or China Mobile's gateway has itself had no report.
+ */
+export function findFailure(code: string): string | undefined {
+  const isOpen =
+    /^(ENROUTE|ACCEPTE?D|UNKNOWN|BUFFE?RED|queued|sending|sent|submitted|pending|ok|0+|REQUEST_SUCCESS|MC:0001|MC:0151)$/i;
+  return isOpen.test(code) ? undefined : safeCode(code);
+}
+
 /** Reads the status word of a receipt. Undefined if it is not final. */
 export function findFinalStatus(status: string): string | undefined {
   // A receipt that wrongly declares UCS-2 loses its last byte if its length is odd.
   if (/^(DELIVRD?|delivered|success)$/i.test(status)) return DELIVERED;
-  const isOpen = /^(ENROUTE|ACCEPTE?D|UNKNOWN|BUFFE?RED|queued|sending|sent|submitted|pending)?$/i.test(
-    status,
-  );
-  return isOpen ? undefined : safeCode(status);
+  return status === '' ? undefined : findFailure(status);
 }
 
 /** Bounds a received text, and marks the cut. The default is 30 parts in Chinese, far more than a phone sends. */

@@ -4,10 +4,10 @@ import { sha256Of } from '#cluster/base/sha256.js';
 import { findJsonBody, type HttpRequest } from '#cluster/outbound/http.js';
 import { fieldsOf, type HttpMessage, type HttpProvider } from '../gateways/http-gateway.js';
 import { hashRequest, hmac } from '../gateways/request-signing.js';
-import { DELIVERED, gatewayNumber, safeCode } from '../gateways/sms-gateway.js';
+import { DELIVERED, findFailure, gatewayNumber, safeCode } from '../gateways/sms-gateway.js';
 import { AliyunQueue } from './aliyun-queue.js';
 
-/** These errors concern the account or its rate, so the message waits. */
+/** These errors concern the account or its rate, so the other messages wait too. */
 const NOT_PROCESSED =
   /^(Throttling|InvalidAccessKeyId|SignatureDoesNotMatch|InvalidTimeStamp|isp\.RAM_PERMISSION_DENY|isv\.(AMOUNT_NOT_ENOUGH|OUT_OF_SERVICE|ACCOUNT_))/;
 
@@ -77,14 +77,16 @@ export const ALIYUN: HttpProvider = {
     if (code === undefined) return undefined;
     if (code === 'OK') return { outcome: 'sent', gatewayIds: [gatewayId] };
     const problem = safeCode(code);
-    if (status >= 500 || /^(InternalError|isp\.SYSTEM_ERROR)/.test(code))
-      return { outcome: 'unknown', problem };
+    if (status === 503) return { outcome: 'notSent', problem };
+    if (status >= 500 || code.startsWith('InternalError')) return { outcome: 'unknown', problem };
+    // Aliyun's list of errors says to call again.
+    if (code === 'isp.SYSTEM_ERROR') return { outcome: 'undelivered', problem };
     return { outcome: NOT_PROCESSED.test(code) ? 'notSent' : 'refused', problem };
   },
 
   readEvent({ phone_number: number, content: text, biz_id: gatewayId, success, ...rest }) {
     if (gatewayId !== undefined && success !== undefined) {
-      const status = success === 'true' ? DELIVERED : safeCode(rest['err_code']);
+      const status = success === 'true' ? DELIVERED : findFailure(rest['err_code'] ?? '');
       return { kind: 'receipt', gatewayId, status, recipient: number };
     }
     if (number === undefined || text === undefined) return { kind: 'unreadable' };

@@ -5,7 +5,7 @@ import { withSignature } from '#cluster/rules/sms/model/sms-text.js';
 import { fieldsOf, type HttpProvider } from '../gateways/http-gateway.js';
 import { DELIVERED, findFinalStatus, gatewayNumber, safeCode } from '../gateways/sms-gateway.js';
 
-/** These errors concern the account, so the message waits. */
+/** These errors concern the account, so the other messages wait too. */
 const NOT_PROCESSED = ['IllegalMac', 'IllegalSignId', 'InvalidUsrOrPwd', 'NoSignId'];
 const SUCCESSES = [DELIVERED, 'CM:0000'];
 

@@ -3,7 +3,7 @@ import { utcDayOf } from '#cluster/base/calendar.js';
 import { failureOf, findJsonBody, HttpError, type HttpRequest } from '#cluster/outbound/http.js';
 import { fieldsOf, type Fields, type HttpMessage, type HttpProvider } from '../gateways/http-gateway.js';
 import { hashRequest, hmac } from '../gateways/request-signing.js';
-import { DELIVERED, safeCode, type InboundEvent } from '../gateways/sms-gateway.js';
+import { DELIVERED, findFailure, safeCode, type InboundEvent } from '../gateways/sms-gateway.js';
 
 interface Answer {
   readonly Response?: {
@@ -12,8 +12,10 @@ interface Answer {
   };
 }
 
-/** These errors concern the account or its rate, so the message waits. */
+/** These errors concern the account or its rate, so the other messages wait too. */
 const NOT_PROCESSED = /^(AuthFailure|RequestLimitExceeded|UnauthorizedOperation)|InsufficientBalance/;
+/** The other internal errors concern the request's time, signature or form, which are checked before anything is sent. */
+const UNCERTAIN = /^InternalError(?!\.(RequestTime|Sig|JsonParse|RestApi))/;
 
 const PULL_ACTIONS = { replies: 'PullSmsReplyStatus', receipts: 'PullSmsSendStatus' } as const;
 const PULLED_MAX = 100;
@@ -93,7 +95,8 @@ export const TENCENT: HttpProvider = {
     if (code === undefined) return undefined;
     if (code.toUpperCase() === 'OK') return { outcome: 'sent', gatewayIds: [gatewayId] };
     const problem = safeCode(code);
-    if (status >= 500 || code.startsWith('InternalError')) return { outcome: 'unknown', problem };
+    if (status === 503) return { outcome: 'notSent', problem };
+    if (status >= 500 || UNCERTAIN.test(code)) return { outcome: 'unknown', problem };
     return { outcome: NOT_PROCESSED.test(code) ? 'notSent' : 'refused', problem };
   },
 
@@ -102,7 +105,7 @@ export const TENCENT: HttpProvider = {
     const number = `+${nationcode}${mobile}`;
     if (text !== undefined) return { kind: 'reply', from: number, text, stamp: time };
     if (sid === undefined || result === undefined) return { kind: 'unreadable' };
-    const status = result === 'SUCCESS' ? DELIVERED : safeCode(errmsg);
+    const status = result === 'SUCCESS' ? DELIVERED : findFailure(errmsg ?? '');
     return { kind: 'receipt', gatewayId: sid, status, recipient: number };
   },
 

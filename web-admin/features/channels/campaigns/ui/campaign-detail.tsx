@@ -8,7 +8,7 @@ import { splitSms } from '#cluster/rules/sms/model/sms-text.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
-import { fixText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeText, fixText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { FactList } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
@@ -191,7 +191,7 @@ function Results({ campaign }: Props): ReactNode {
 
 function Notices({ campaign }: Props): ReactNode {
   const { t, language } = useTranslator();
-  const { state, settings, obstacle, doNotContact } = campaign;
+  const { state, settings, obstacle, smsProblem, doNotContact } = campaign;
   const unwritten = countOf(campaign, ({ result }) => result === 'declinedUnwritten');
   const withheld = countWithheld(campaign);
   const planned = settings.channels.map((channel) => {
@@ -207,6 +207,10 @@ function Notices({ campaign }: Props): ReactNode {
     ['info', state === 'draft' && draft],
     ['info', state === 'draft' && campaign.needsApproval && t('campaign.needsApproval')],
     ['error', obstacle !== null && fixText(language, { fix: OBSTACLE_HINTS[obstacle].en })],
+    [
+      'error',
+      smsProblem !== null && t('campaign.smsProblem', { problem: codeText(t, 'sendProblem', smsProblem) }),
+    ],
     ['warning', withheld > 0 && t('campaign.withheld', { count: withheld })],
     ['warning', unwritten > 0 && t('campaign.unwritten', { count: unwritten })],
   ] as const;

@@ -24,6 +24,7 @@ export function StateTag({ campaign }: { readonly campaign: CampaignProgress }):
   const { state, isQuiet } = campaign;
   if (state === 'running' && campaign.obstacle !== null)
     return <Tag color="red">{t('campaign.blocked')}</Tag>;
+  if (campaign.smsProblem !== null) return <Tag color="red">{t('smsHealth.degraded')}</Tag>;
   const openCount = countOf(
     campaign,
     (count) => isPending(count) || count.result === 'held' || count.result === 'withheld',

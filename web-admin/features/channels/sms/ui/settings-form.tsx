@@ -31,13 +31,25 @@ import { TestDialog } from './test-dialog.tsx';
 const WIDE: readonly GatewayField[] = ['url', 'body', 'caCertificate', 'callbackSources'];
 const LIST = <Select mode="tags" open={false} suffix={null} tokenSeparators={[' ', ',', '，']} />;
 
+const DEFAULTS: Readonly<Partial<Record<GatewayField, string>>> = {
+  replyFromName: 'from',
+  replyTextName: 'text',
+  replyIdName: 'id',
+  receiptIdName: 'id',
+  receiptStatusName: 'status',
+};
+
 function inputOf(field: GatewayField, kind: ProviderKind): ReactNode {
   if (field === 'port') return <InputNumber precision={0} />;
   if (field === 'isTls' || field === 'hasCountryCode') return <Switch />;
   if (field === 'callbackSources') return LIST;
   if (field === 'secret') return <Input.Password autoComplete="new-password" />;
   if (field === 'url') return <Input placeholder={PROVIDERS[kind].urlExample} />;
-  return WIDE.includes(field) ? <Input.TextArea rows={1} /> : <Input autoComplete="off" />;
+  return WIDE.includes(field) ? (
+    <Input.TextArea rows={1} />
+  ) : (
+    <Input autoComplete="off" placeholder={DEFAULTS[field]} />
+  );
 }
 
 function GatewayFields({

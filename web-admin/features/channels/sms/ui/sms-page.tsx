@@ -3,7 +3,7 @@ import { Alert, Badge, Card, Flex, Space, Statistic, Tabs } from 'antd';
 import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
@@ -16,6 +16,7 @@ import { SettingsForm } from './settings-form.tsx';
 
 const BADGES = {
   up: 'success',
+  degraded: 'error',
   down: 'error',
   unknown: 'default',
   disabled: 'default',
@@ -41,7 +42,7 @@ function Status(): ReactNode {
                   <Badge
                     key={nodeId}
                     status={result === null ? 'warning' : BADGES[result.health]}
-                    text={`${nodeId.toUpperCase()}: ${t(`smsHealth.${result?.health ?? 'silent'}`)} ${result?.problem ?? ''}`}
+                    text={`${nodeId.toUpperCase()}: ${t(`smsHealth.${result?.health ?? 'silent'}`)} ${codeText(t, 'sendProblem', result?.problem ?? '')}`}
                   />
                 ))}
               </Space>
