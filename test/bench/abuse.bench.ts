@@ -1,25 +1,41 @@
 /**
- * Measures what patients notice of several attacks at once: costly SMS replies to reminders, requests for other people's chat
- * codes, guessed dates of birth, and costly answers of a HIS.
- * It needs no lab. Both nodes' business features, their public listeners and the attackers
- * share this process and a real rqlited, so the stall is an upper bound for one node's.
+ * Measures what patients notice of five attacks at once: costly SMS replies to reminders, a flood of callbacks with a wrong
+ * token, hostile HIS answers, guessed chat codes, and guessed dates of birth. It needs no lab. Both nodes' business features,
+ * their public listeners and the attackers share this process and a real rqlited, so the stall is an upper bound for one
+ * node's. The panel, which takes the callbacks, has its own process.
  */
+import { fork } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { connect, type Socket } from 'node:net';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readChatSettings, saveChatSettings } from '#appliance/business/channels/chat/index.js';
+import {
+  addCallbackToken,
+  readSmsSettings,
+  saveSmsSettings,
+} from '#appliance/business/channels/sms/index.js';
 import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
-import type { HisEvent } from '#appliance/business/patients/connectors/his-adapter.js';
+import type { HisAdapter, HisEvent } from '#appliance/business/patients/connectors/his-adapter.js';
 import { ChatClient } from '#ops/tooling/lab/chat/chat-client.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
 import { serveChat } from '#test/support/business/chat-scene.js';
 import { APPOINTMENT } from '#test/support/business/his-scene.js';
 import { warmUpAssistant } from '#test/support/business/warm-up.js';
-import { createContext, createExchange, outcomeOf, serveHttp } from '#test/support/business/web-adapters.js';
+import {
+  createContext,
+  createExchange,
+  outcomeOf,
+  serveHttp,
+  type Received,
+} from '#test/support/business/web-adapters.js';
 import { HOSTILE_ANSWERS } from '#test/support/his/hostile-answers.js';
 import type { TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKeyFile } from '#test/support/store/test-data-key.js';
 import { waitFor } from '#test/support/wait.js';
+import type { PanelSetUp } from './abuse-panel-main.js';
 import type { Metrics } from './figures.js';
 import { withCleanUp, type BenchContext } from './frame.js';
 
@@ -27,7 +43,7 @@ export const name = 'abuse';
 export const metrics: Metrics = {
   emergencyTextMs: {
     unit: 'ms',
-    help: 'time from an emergency SMS, sent behind two costly replies, until the SMS centre has the advice to call 120',
+    help: 'time from an emergency SMS, reported behind two costly replies and 300 wrong tokens, until the gateway has the advice to call 120',
   },
   eventLoopStallMs: { unit: 'ms', help: 'longest delay of the event loop in a trial' },
   honestRefused: {
@@ -38,7 +54,10 @@ export const metrics: Metrics = {
 /** A trial has one emergency and one honest patient, and lasts at least a second. */
 export const trials = { full: 100, quick: 20 };
 
+const HOST = '127.0.0.1';
 const VICTIMS = 100;
+/** So many requests with a wrong token arrive at once, ahead of each emergency. */
+const FLOOD_REQUESTS = 300;
 const ATTACKING_ADDRESSES = 4;
 /** The public listener allows an address one write a second, after a burst of 40. */
 const WRITE_PAUSE_MS = 1000;
@@ -51,8 +70,55 @@ const WAIT = { deadlineMs: 10_000, intervalMs: 5 };
 
 const numberOf = (index: number): string => String(13_911_110_000 + index);
 
+/** An HTTP gateway whose callbacks have the address of the attacker's, as behind a proxy. */
+interface Gateway {
+  readonly received: readonly Received[];
+  readonly callbackUrl: string;
+  /** The attacker's connections to the panel. */
+  readonly sockets: readonly Socket[];
+}
+
+async function openGateway(t: TestContext, scene: CampaignScene, storePort: number): Promise<Gateway> {
+  const { a } = scene.site;
+  const { url, received } = await serveHttp(t, () => ({}));
+  const { settings, version } = await readSmsSettings(a.admin);
+  const gateway = { kind: 'http' as const, url: `${url}/?to={number}&text={text}`, callbackSources: [HOST] };
+  await saveSmsSettings(a.admin, { settings: { ...settings, gateway }, version, by: 'bench' });
+  const token = await addCallbackToken(a.admin, 'bench');
+  await scene.tick();
+  const business = await serveHttp(t, async ({ url: { pathname }, body }) => {
+    const params = JSON.parse(String(body)) as Record<string, unknown>;
+    return { body: JSON.stringify(await a.business.panelMethods[pathname.slice(1)]!(params)) };
+  });
+  const panel = fork(new URL('abuse-panel-main.js', import.meta.url));
+  t.defer(() => void panel.kill());
+  panel.send({ storePort, dataKeyFile, businessUrl: business.url } satisfies PanelSetUp);
+  const [port] = (await once(panel, 'message', { signal: AbortSignal.timeout(60_000) })) as [string];
+  const sockets = Array.from({ length: FLOOD_REQUESTS }, () => connect(Number(port), HOST));
+  t.defer(() => {
+    for (const socket of sockets) socket.destroy();
+  });
+  const opened = { received, callbackUrl: `http://${HOST}:${port}/api/sms/callback?token=${token}`, sockets };
+  // The panel compiles a route at its first request.
+  await flood(opened);
+  return opened;
+}
+
+/** Writes to bare sockets, because an HTTP client would stall this process more than the product does. */
+async function flood({ sockets }: Gateway): Promise<void> {
+  const refusals = sockets.map(async (socket) => {
+    socket.write(
+      `POST /api/sms/callback?token=${randomUUID()} HTTP/1.1\r\nhost: panel\r\ncontent-length: 0\r\n\r\n`,
+    );
+    const response = String(await once(socket, 'data'));
+    if (!response.includes('SMS_NOT_FOUND')) throw new Error(`a wrong token got ${response}`);
+  });
+  await Promise.all(refusals);
+}
+
 class AttackedSite {
   readonly #scene: CampaignScene;
+  readonly #gateway: Gateway;
   readonly #urls: readonly string[];
   readonly #victims: number;
   readonly requests = { accepted: 0, refused: 0 };
@@ -60,7 +126,8 @@ class AttackedSite {
   /** The victims come first. Each trial has two further patients, because only a first reply is read as an answer. */
   static async open(t: TestContext, trialCount: number): Promise<AttackedSite> {
     warmUpAssistant();
-    const scene = await CampaignScene.open(t, (await startRqlited(t)).client);
+    const store = await startRqlited(t);
+    const scene = await CampaignScene.open(t, store.client);
     const { a, b } = scene.site;
     const victims = Math.max(VICTIMS, trialCount);
     const reminded = 2 * trialCount;
@@ -88,16 +155,18 @@ class AttackedSite {
     }
     const isReminded = () => scene.centre.smsReceived().length >= reminded && scene.centre.hasDeliveredAll;
     await waitFor('the reminders are delivered', isReminded, { deadlineMs: 120_000 });
-    return new AttackedSite(scene, [await serveChat(t, a), await serveChat(t, b)], victims);
+    const gateway = await openGateway(t, scene, store.port);
+    return new AttackedSite(scene, gateway, [await serveChat(t, a), await serveChat(t, b)], victims);
   }
 
-  private constructor(scene: CampaignScene, urls: readonly string[], victims: number) {
+  private constructor(scene: CampaignScene, gateway: Gateway, urls: readonly string[], victims: number) {
     this.#scene = scene;
+    this.#gateway = gateway;
     this.#urls = urls;
     this.#victims = victims;
   }
 
-  /** Asks for one victim's code after another, as fast as the listener allows. */
+  /** Asks for one victim's code after another and guesses it three times, as fast as the listener allows. */
   async requestCodes(attacker: number, signal: AbortSignal): Promise<void> {
     const open = () => new ChatClient(this.#urls[attacker % 2]!, `198.51.100.${attacker}`);
     let client = open();
@@ -107,7 +176,7 @@ class AttackedSite {
     };
     for (let index = 0; !signal.aborted; index += 1) {
       // A chat has a limited length.
-      if (index % 50 === 0) {
+      if (index % 25 === 0) {
         client = open();
         await say('查询我的预约');
       }
@@ -115,19 +184,21 @@ class AttackedSite {
       await client.wait(signal).catch(() => undefined);
       const isAccepted = client.messages.at(-1)?.input === 'digits';
       this.requests[isAccepted ? 'accepted' : 'refused'] += 1;
-      if (isAccepted) await say('重新获取验证码', 'newCode');
+      if (isAccepted) for (const code of ['000001', '000002', '000003']) await say(code);
     }
   }
 
   async measureEmergency(trial: number): Promise<number> {
-    const { centre } = this.#scene;
     for (const offset of [0, 1])
-      await centre.smsReply({ from: numberOf(this.#victims + 2 * trial + offset), text: COSTLY_REPLY });
+      await this.#reply(numberOf(this.#victims + 2 * trial + offset), COSTLY_REPLY);
+    const flooded = flood(this.#gateway);
     const [from, startMs] = [String(13_722_220_000 + trial), performance.now()];
-    await centre.smsReply({ from, text: '我爸胸痛，喘不上气' });
-    const hasAdvice = () => this.#scene.readSms(from).some((text) => text.includes('120'));
+    await this.#reply(from, '我爸胸痛，喘不上气');
+    const hasAdvice = () => this.#readSms(from).some((text) => text.includes('120'));
     await waitFor('the advice arrives', hasAdvice, { ...WAIT, deadlineMs: 120_000 });
-    return performance.now() - startMs;
+    const elapsedMs = performance.now() - startMs;
+    await flooded;
+    return elapsedMs;
   }
 
   /** Gives six wrong dates for the victim, in every second trial with a forged caller ID. Then the owner calls and chats. */
@@ -144,6 +215,19 @@ class AttackedSite {
     });
   }
 
+  async #reply(from: string, text: string): Promise<void> {
+    const body = JSON.stringify({ id: randomUUID(), from, text });
+    const response = await fetch(this.#gateway.callbackUrl, { method: 'POST', body });
+    const answer = await response.text();
+    if (!response.ok) throw new Error(`the gateway's callback got ${answer}`);
+  }
+
+  #readSms(number: string): readonly string[] {
+    return this.#gateway.received.flatMap(({ url: { searchParams } }) =>
+      searchParams.get('to') === number ? (searchParams.get('text') ?? []) : [],
+    );
+  }
+
   #identify(callId: string, number: string, callerNumber: string, digits: string) {
     return this.#scene.site.a.call('verifyIdentity', {
       callId,
@@ -156,9 +240,9 @@ class AttackedSite {
   }
 
   #listCodes(number: string, service: string): readonly string[] {
-    return this.#scene
-      .readSms(number)
-      .flatMap((text) => (text.includes(service) ? (/\d{6}/.exec(text)?.[0] ?? []) : []));
+    return this.#readSms(number).flatMap((text) =>
+      text.includes(service) ? (/\d{6,}/.exec(text)?.[0] ?? []) : [],
+    );
   }
 
   async #call(number: string): Promise<boolean> {
@@ -191,14 +275,18 @@ class AttackedSite {
   }
 }
 
-/** Asks one hostile HIS after another, each until its deadline. Returns the number of lookups. */
-async function askHostileSystems(t: TestContext, signal: AbortSignal): Promise<number> {
-  const adapters = await Promise.all(
+/** Building the answers and loading the adapters takes this thread, so it must precede the trials. */
+function openHostileSystems(t: TestContext): Promise<readonly HisAdapter[]> {
+  return Promise.all(
     HOSTILE_ANSWERS.map(async ([, configOf, build]) => {
       const body = Buffer.from(build());
       return createAdapter(configOf((await serveHttp(t, () => ({ body }))).url), createContext());
     }),
   );
+}
+
+/** Asks one hostile HIS after another, each until its deadline. Returns the number of lookups. */
+async function askHostileSystems(adapters: readonly HisAdapter[], signal: AbortSignal): Promise<number> {
   let count = 0;
   for (; !signal.aborted; count += 1) {
     const exchange = createExchange({ signal: AbortSignal.timeout(HIS_DEADLINE_MS) });
@@ -209,11 +297,12 @@ async function askHostileSystems(t: TestContext, signal: AbortSignal): Promise<n
 
 async function measure(context: BenchContext, t: TestContext): Promise<void> {
   const site = await AttackedSite.open(t, context.trials);
+  const adapters = await openHostileSystems(t);
   const stop = new AbortController();
   const attacks = Array.from({ length: ATTACKING_ADDRESSES }, (_, index) =>
     site.requestCodes(index, stop.signal),
   );
-  const lookups = askHostileSystems(t, stop.signal);
+  const lookups = askHostileSystems(adapters, stop.signal);
   const delay = monitorEventLoopDelay({ resolution: 5 });
   delay.enable();
   t.defer(async () => {
@@ -231,7 +320,8 @@ async function measure(context: BenchContext, t: TestContext): Promise<void> {
       site.listRefusals(trial),
     ]);
     refused += refusals.length;
-    context.log([`trial ${trial + 1} of ${context.trials}`, ...refusals].join('; '));
+    const figures = `advice after ${emergencyMs.toFixed(0)} ms, stall ${(delay.max / 1e6).toFixed(0)} ms`;
+    context.log([`trial ${trial + 1} of ${context.trials}`, figures, ...refusals].join('; '));
     context.add('emergencyTextMs', emergencyMs);
     context.add('eventLoopStallMs', delay.max / 1e6);
     delay.reset();
