@@ -111,6 +111,8 @@ export interface NumberTrial {
 }
 
 const by = text(2000);
+/** See `assertApproved`. */
+const approved = optional(string);
 const id = text(64);
 const entries = array(object({}));
 
@@ -141,7 +143,7 @@ export const DEVICE_METHODS = {
    * Stores and activates a new version. A problem with the nth added phone or trunk has the path `n.field`, and one with
    * an edited phone or trunk the path `field`. `phones` lists those that were added or edited.
    */
-  changeDevices: method({ change, by, isDryRun: optional(boolean) }).returns<{
+  changeDevices: method({ change, by, approved, isDryRun: optional(boolean) }).returns<{
     readonly version: number;
     readonly phones: readonly PhoneSecrets[];
   }>(),
@@ -187,5 +189,6 @@ export const DEVICE_METHODS = {
     options: object({}),
     flows: optional(anyValue),
     by,
+    approved,
   }).returns<{ readonly version: number }>(),
 };

@@ -83,6 +83,8 @@ const by = shortText;
 const version = integer(1);
 /** The version that the client last saw as active, or 0 for none. Without it, the command applies unconditionally. */
 const insteadOf = optional(integer(0));
+/** See `assertApproved`. */
+const approved = optional(string);
 
 /** The agent or seat in a change is validated later, with the whole configuration (CONFIG_INVALID). */
 const staffChange = object({
@@ -93,9 +95,9 @@ const staffChange = object({
 
 /** Validates a config and stores it as a new version. A missing or invalid one is rejected with CONFIG_INVALID. */
 const propose = method({ config: optional(anyValue), by }).returns<ConfigVersion>();
-const activate = method({ version, by, insteadOf }).returns<ConfigVersion>();
+const activate = method({ version, by, insteadOf, approved }).returns<ConfigVersion>();
 /** Reactivates the previously active version. */
-const rollBack = method({ by, insteadOf }).returns<ConfigVersion>();
+const rollBack = method({ by, insteadOf, approved }).returns<ConfigVersion>();
 const listVersions = method({}).returns<readonly ConfigVersion[]>();
 
 /** A steady stream of packets to a media port, as the firewall saw it. Both ends are `address:port`. */

@@ -25,6 +25,16 @@ export const configErrors = defineErrors({
       zh: '数据已被其他用户修改，请关闭窗口，查看最新内容后重试。',
     },
   },
+  CONFIG_WEAKENS_CHECK: {
+    message: 'the change weakens an identity check in a way that has not been approved: {subject}',
+    action: 'Save it again, and ask a second person to approve the new request.',
+    retryable: false,
+    status: 409,
+    page: {
+      en: 'The settings have changed since the approval. Save again, and ask a second person to approve the new request.',
+      zh: '审批通过后设置又有变动。请重新保存，并请第二人审批新的申请。',
+    },
+  },
   DEVICE_NOT_FOUND: {
     message: 'the {what} "{id}" does not exist',
     action: 'Choose one from the list; another user may have deleted it.',

@@ -4,6 +4,7 @@ import type { Job } from '#cluster/jobs/job.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { findSettings, type SettingsVersions } from '#cluster/store/config/proven-settings.js';
+import { assertApproved, type ListWeakenings } from '#cluster/rules/identity/weaker-checks.js';
 import type { DataContext, ServiceContext } from './context.js';
 
 export interface Versioned<Settings> {
@@ -13,7 +14,11 @@ export interface Versioned<Settings> {
 }
 
 /** Its `version` is the one that the user has edited, and `by` is the user's name. */
-export type SettingsEdit<Settings> = Versioned<Settings> & { readonly by: string };
+export type SettingsEdit<Settings> = Versioned<Settings> & {
+  readonly by: string;
+  /** See `assertApproved`. */
+  readonly approved?: string;
+};
 
 /** With `business`, a change is announced to this node's business process. */
 type Context = DataContext & Partial<Pick<ServiceContext, 'business'>>;
@@ -30,6 +35,8 @@ interface Definition<Settings, Extra> {
     settings: Settings,
     context: DataContext,
   ) => Iterable<Problem> | Promise<Iterable<Problem>>;
+  /** For settings on which a patient's identity check depends. Their route uses `withWeakeningApproval`. */
+  readonly listWeakenings?: ListWeakenings<NoInfer<Settings>>;
   /**
    * Returns the document to store, which the previous release must be able to read. Default: the settings.
    * @param next Its `version` is still the one that it replaces.
@@ -110,7 +117,7 @@ export function defineSettings<Settings extends object, Extra = unknown>(
   definition: Definition<Settings, Extra>,
 ) {
   type Active = Versioned<Settings> & Partial<Extra>;
-  const { kind, initial, complete, findProblems, toStored, fromStored } = definition;
+  const { kind, initial, complete, findProblems, listWeakenings, toStored, fromStored } = definition;
 
   const parse = (stored: Pick<StoredConfig, 'version' | 'json'> | undefined): Active => {
     if (stored === undefined) return { version: 0, settings: initial } as Active;
@@ -180,9 +187,13 @@ export function defineSettings<Settings extends object, Extra = unknown>(
     /**
      * Replaces the settings. Of two edits of one version, the store accepts only one, whichever nodes send them.
      * @returns The new version.
-     * @throws PANEL_CONFLICT, CONFIG_INVALID
+     * @throws PANEL_CONFLICT, CONFIG_INVALID, CONFIG_WEAKENS_CHECK
      */
     save: (context: Context, edit: SettingsEdit<Settings>): Promise<number> =>
-      change(context, edit.by, async (saved) => ({ ...saved, settings: await accept(context, edit, saved) })),
+      change(context, edit.by, async (saved) => {
+        const settings = await accept(context, edit, saved);
+        assertApproved(listWeakenings?.(saved.settings, settings) ?? [], edit.approved);
+        return { ...saved, settings };
+      }),
   };
 }

@@ -419,8 +419,9 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     proposeRouting: ({ config, by }) => routing.propose(config, by),
     dryRunRouting: ({ version, by }) => routing.startDryRun(version, by),
     routingDryRun: () => routing.dryRun,
-    activateRouting: ({ version, by, insteadOf }) => routing.activate(version, by, insteadOf),
-    rollBackRouting: ({ by, insteadOf }) => routing.rollBack(by, insteadOf),
+    activateRouting: ({ version, by, insteadOf, approved }) =>
+      routing.activate(version, by, insteadOf, approved),
+    rollBackRouting: ({ by, insteadOf, approved }) => routing.rollBack(by, insteadOf, approved),
     settings: () => settings.status(),
     settingsVersions: () => settings.versions(),
     proposeSettings: ({ config, by }) => settings.propose(config, by),

@@ -122,7 +122,7 @@ async function importConfig(
     file.flows === undefined
       ? undefined
       : { config: { version: 1, flows: file.flows }, hasPrompt: (prompt: string) => prompts.has(prompt) };
-  return { version: await runtimeConfig.replaceAll(configs, file.by, flows) };
+  return { version: await runtimeConfig.replaceAll(configs, file.by, flows, file.approved) };
 }
 
 function configMethods(parts: DeviceParts) {
@@ -138,12 +138,12 @@ function configMethods(parts: DeviceParts) {
       });
     },
     deviceVersions: () => devices.versions(),
-    changeDevices: async ({ change, by, isDryRun = false }) => {
+    changeDevices: async ({ change, by, approved, isDryRun = false }) => {
       if (isDryRun) {
         await devices.tryChange(change);
         return { version: devices.accepted.version, phones: [] };
       }
-      const { version, devices: now } = await devices.change(change, by);
+      const { version, devices: now } = await devices.change(change, by, approved);
       return { version, phones: changedSeats(now, change).map((seat) => secretsOf(site, now, seat)) };
     },
     awaitDevices: async ({ version }) => {

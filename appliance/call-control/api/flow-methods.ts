@@ -42,6 +42,6 @@ export function flowMethods(parts: FlowParts): Pick<Handlers<CallControlContract
     flowsVersion: ({ version }) => flows.read(version),
     proposeFlows: ({ config, by }) => flows.propose(config, by),
     activateFlows: (params) => flows.activateChecked(params, referencesOf(parts)),
-    rollBackFlows: ({ by, insteadOf }) => flows.rollBack(by, insteadOf),
+    rollBackFlows: ({ by, insteadOf, approved }) => flows.rollBack(by, insteadOf, approved),
   };
 }

@@ -18,6 +18,7 @@ import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import { TRUNK_GUARD_AUTHOR } from '#cluster/contracts/call-control-devices.js';
 import { configErrors } from '#cluster/schema/errors.js';
 import type { TelephonyTrunk } from '#cluster/schema/telephony.js';
+import { assertApproved, listTrunkWeakenings } from '#cluster/rules/identity/weaker-checks.js';
 import { VersionedConfig, type VersionedConfigOptions } from './versioned-config.js';
 
 export interface DeviceConfigOptions extends Omit<VersionedConfigOptions<Devices>, 'kind' | 'check'> {
@@ -55,7 +56,7 @@ export class DeviceConfig extends VersionedConfig<Devices> {
   readonly #options: DeviceConfigOptions;
 
   constructor(options: DeviceConfigOptions) {
-    super({ ...options, kind: KIND });
+    super({ ...options, kind: KIND, listWeakenings: listTrunkWeakenings });
     this.#options = options;
   }
 
@@ -77,14 +78,24 @@ export class DeviceConfig extends VersionedConfig<Devices> {
 
   /**
    * Applies a change. It takes effect on each node as soon as that node's replica of the store has it.
-   * @throws CONFIG_INVALID, CONFIG_CONFLICT, DEVICE_NOT_FOUND, or any error from the store.
+   * @param approved See `assertApproved`.
+   * @throws CONFIG_INVALID, CONFIG_CONFLICT, CONFIG_WEAKENS_CHECK, DEVICE_NOT_FOUND, or any error from the store.
    */
-  async change(change: DeviceChange, by: string): Promise<{ version: number; devices: Devices }> {
+  async change(
+    change: DeviceChange,
+    by: string,
+    approved?: string,
+  ): Promise<{ version: number; devices: Devices }> {
     const { configVersions, given } = this.#options;
     let text = '';
     const { version } = await configVersions.change(
       KIND,
-      async (json) => (text = await this.#apply(json === undefined ? given : parse(json), change)),
+      async (json) => {
+        const before = json === undefined ? given : parse(json);
+        text = await this.#apply(before, change);
+        assertApproved(listTrunkWeakenings(before, parse(text)), approved);
+        return text;
+      },
       by,
     );
     return { version, devices: parse(text) };

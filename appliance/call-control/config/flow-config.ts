@@ -1,10 +1,13 @@
 /** Manages the versions of the IVR flows. They are valid on their own, so they are not part of the config set. */
+import type { ParamsOf } from '#cluster/base/contract.js';
 import { sha256Of } from '#cluster/base/sha256.js';
+import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import type { ConfigVersion } from '#cluster/contracts/call-control-config.js';
 import { toConfigProblem } from '#cluster/rules/flows/flow-problems.js';
 import type { Flow, Flows } from '#cluster/rules/flows/model/flow-types.js';
 import { validateReferences, type FlowReferences } from '#cluster/rules/flows/model/validate-flow.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
+import { listFlowWeakenings } from '#cluster/rules/identity/weaker-checks.js';
 import { VersionedConfig, type VersionedConfigOptions } from './versioned-config.js';
 
 export interface RevisedFlow {
@@ -42,6 +45,7 @@ export class FlowConfig extends VersionedConfig<Flows> implements FlowSource {
       kind: 'flows',
       acceptTogether: () => Promise.resolve(false),
       checkCompatible: () => undefined,
+      listWeakenings: listFlowWeakenings,
       onAccepted: (config) => {
         this.#remember(config);
       },
@@ -68,11 +72,11 @@ export class FlowConfig extends VersionedConfig<Flows> implements FlowSource {
    * @throws CONFIG_INVALID, CONFIG_CONFLICT, or any error from the store.
    */
   async activateChecked(
-    { version, by, insteadOf }: { version: number; by: string; insteadOf?: number | undefined },
+    { version, by, insteadOf, approved }: ParamsOf<CallControlContract['activateFlows']>,
     references: FlowReferences,
   ): Promise<ConfigVersion> {
     this.assertReferences(await this.read(version), references);
-    return this.activate(version, by, insteadOf);
+    return this.activate(version, by, insteadOf, approved);
   }
 
   /** @throws CONFIG_INVALID if a flow that differs from the active one names a missing prompt or department. */

@@ -27,6 +27,7 @@ import type { Site } from '#firmware-config/derive/site-nodes.js';
 import { DEFAULT_FLOWS } from '#cluster/rules/flows/default-flows.js';
 import { suggestConcerns } from '#cluster/rules/flows/model/starting-menu.js';
 import { planStartingFlows } from '#firmware-config/defaults/starting-config.js';
+import { assertApproved } from '#cluster/rules/identity/weaker-checks.js';
 import { ConfigSet } from './config-set.js';
 import { DeviceConfig } from './device-config.js';
 import { FlowConfig } from './flow-config.js';
@@ -66,10 +67,11 @@ export interface RuntimeConfig {
   readonly telephony: Telephony;
   /**
    * Validates all four configs together and activates them in one transaction, with the flows if any are given.
+   * @param approved See `assertApproved`.
    * @returns The new version of the devices config.
-   * @throws CONFIG_INVALID, or any error from the store. Nothing is activated in that case.
+   * @throws CONFIG_INVALID, CONFIG_WEAKENS_CHECK, or any error from the store. Nothing is activated in that case.
    */
-  replaceAll(configs: ChangedConfigs, by: string, flows?: ImportedFlows): Promise<number>;
+  replaceAll(configs: ChangedConfigs, by: string, flows?: ImportedFlows, approved?: string): Promise<number>;
   /** Starts following the store. */
   start(changes: Changes): void;
   stop(): void;
@@ -288,13 +290,26 @@ class StoredRuntimeConfig implements RuntimeConfig {
     this.#current = this.#currentTelephony();
   }
 
-  async replaceAll(configs: ChangedConfigs, by: string, flows?: ImportedFlows): Promise<number> {
+  async replaceAll(
+    configs: ChangedConfigs,
+    by: string,
+    flows?: ImportedFlows,
+    approved?: string,
+  ): Promise<number> {
     const { given, site, check, configVersions, clock } = this.#options;
     const before = this.devices.accepted.config;
     const question = { kind: 'together', configs, before, telephony: given.telephony, site } as const;
     const texts = JSON.parse(await check(question)) as ChangedConfigs<string>;
     const flowsText = flows && (await this.#checkFlows(flows, texts.routing));
     const checked = openChecksummed('devices', JSON.parse(texts.devices)).config as Devices;
+    const weakenings = [
+      this.devices.listWeakenings(checked),
+      this.routing.listWeakenings(openChecksummed('routing', JSON.parse(texts.routing)).config as Routing),
+      flowsText === undefined
+        ? []
+        : this.flows.listWeakenings(openChecksummed('flows', JSON.parse(flowsText)).config as Flows),
+    ];
+    assertApproved(weakenings.flat(), approved);
     const text = withChecksum('devices', retireNetworks(site, before, checked, clock.wallMs()));
     const devices = await this.#encrypted.add('devices', text, by);
     const versions = [devices, await this.#routingVersions.add('routing', texts.routing, by)];

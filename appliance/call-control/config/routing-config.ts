@@ -1,6 +1,7 @@
 /** Manages versions of the routing rules, which can be tried on past calls before activation. */
 import type { CdrReadPort } from '#cluster/store/cdr/cdr-read-port.js';
 import type { Routing } from '#cluster/schema/routing.js';
+import { listRoutingWeakenings } from '#cluster/rules/identity/weaker-checks.js';
 import { RoutingDryRun, type DryRunStatus } from './routing-dry-run.js';
 import { VersionedConfig, type VersionedConfigOptions } from './versioned-config.js';
 
@@ -17,7 +18,7 @@ export class VersionedRouting extends VersionedConfig<Routing> {
   readonly #dryRun: RoutingDryRun;
 
   constructor({ past, onRouting, ...options }: VersionedRoutingOptions) {
-    super({ ...options, kind: 'routing', onAccepted: onRouting });
+    super({ ...options, kind: 'routing', onAccepted: onRouting, listWeakenings: listRoutingWeakenings });
     this.#dryRun = new RoutingDryRun({ past, clock: options.clock });
   }
 

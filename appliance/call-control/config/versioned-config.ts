@@ -7,6 +7,7 @@ import type { ConfigVersion, ControlConfig } from '#cluster/contracts/call-contr
 import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
 import { configErrors } from '#cluster/schema/errors.js';
 import { openChecksummed } from '#firmware-config/load/config-checksum.js';
+import { assertApproved, type ListWeakenings } from '#cluster/rules/identity/weaker-checks.js';
 import { ActiveConfig, type ActiveConfigOptions } from './active-config.js';
 
 export interface VersionedConfigOptions<T extends object> extends Omit<
@@ -25,6 +26,8 @@ export interface VersionedConfigOptions<T extends object> extends Omit<
    * @throws CONFIG_INVALID if it is not.
    */
   readonly checkCompatible: (config: T) => void;
+  /** For a config on which a patient's identity check depends. */
+  readonly listWeakenings?: ListWeakenings<T>;
 }
 
 export class VersionedConfig<T extends object> {
@@ -77,23 +80,32 @@ export class VersionedConfig<T extends object> {
   /**
    * Activates a version.
    * @param insteadOf The version that was active when the user decided.
-   * @throws CONFIG_INVALID if it is no longer compatible with this node, CONFIG_CONFLICT, or any error from
-   *   the store.
+   * @param approved See `assertApproved`.
+   * @throws CONFIG_INVALID if it is no longer compatible with this node, CONFIG_CONFLICT, CONFIG_WEAKENS_CHECK, or any
+   *   error from the store.
    */
-  async activate(version: number, by: string, insteadOf?: number): Promise<ConfigVersion> {
+  async activate(version: number, by: string, insteadOf?: number, approved?: string): Promise<ConfigVersion> {
     const { configVersions, kind } = this.#options;
-    await this.read(version);
+    assertApproved(this.listWeakenings(await this.read(version)), approved);
     return this.#waitUntilActive(await configVersions.activate(kind, version, by, insteadOf));
   }
 
   /**
-   * Reactivates the previously active version.
-   * @param insteadOf As for `activate`.
-   * @throws STORE_NO_SUCH_CONFIG, CONFIG_CONFLICT, or any error from the store.
+   * Reactivates the previously active version. The parameters are those of `activate`.
+   * @throws STORE_NO_SUCH_CONFIG, CONFIG_CONFLICT, CONFIG_WEAKENS_CHECK, or any error from the store.
    */
-  async rollBack(by: string, insteadOf?: number): Promise<ConfigVersion> {
+  async rollBack(by: string, insteadOf?: number, approved?: string): Promise<ConfigVersion> {
     const { configVersions, kind } = this.#options;
-    return this.#waitUntilActive(await configVersions.rollBack(kind, by, insteadOf));
+    const admit = async (version: number): Promise<void> => {
+      const { json } = await configVersions.getVersion(kind, version);
+      assertApproved(this.listWeakenings(openChecksummed(kind, JSON.parse(json)).config as T), approved);
+    };
+    return this.#waitUntilActive(await configVersions.rollBack(kind, by, insteadOf, admit));
+  }
+
+  /** Compares a config with the one in use. */
+  listWeakenings(next: T): readonly string[] {
+    return this.#options.listWeakenings?.(this.accepted.config, next) ?? [];
   }
 
   async #waitUntilActive(activated: ConfigVersion): Promise<ConfigVersion> {

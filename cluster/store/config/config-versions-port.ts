@@ -60,9 +60,15 @@ export interface ConfigVersionsPort {
   /**
    * Activates the most recently active earlier version that was not itself rolled back.
    * @param insteadOf As for `activate`.
+   * @param admit Gets that version, and rejects to prevent the rollback.
    * @throws STORE_NO_SUCH_CONFIG if there is no such version.
    */
-  rollBack(kind: string, activatedBy: string, insteadOf?: number): Promise<ConfigVersion>;
+  rollBack(
+    kind: string,
+    activatedBy: string,
+    insteadOf?: number,
+    admit?: (version: number) => Promise<void>,
+  ): Promise<ConfigVersion>;
   /**
    * Reads the active version from the local replica, which works without a leader. The result may be days old, because
    * a store that has just started serves its last snapshot until it has a leader.

@@ -198,7 +198,12 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     throw clusterErrors.STORE_CONTENDED({ kind });
   }
 
-  async rollBack(kind: string, activatedBy: string, insteadOf?: number): Promise<ConfigVersion> {
+  async rollBack(
+    kind: string,
+    activatedBy: string,
+    insteadOf?: number,
+    admit?: (version: number) => Promise<void>,
+  ): Promise<ConfigVersion> {
     await this.#assertNoUpgrade();
     const [active] = await this.#queryLeader([ACTIVE, kind]);
     const left = active?.version ?? 0;
@@ -206,6 +211,7 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     const [row] = await this.#queryLeader([PREVIOUS, kind]);
     if (row === undefined) throw noSuchConfig(kind, 'previously active');
     const version = row.version;
+    await admit?.(version);
     // Use one transaction, or a concurrent rollback could return to the version that is being left.
     await this.#execute([
       ...this.#planCompareAndSwap(kind, left, version, activatedBy),

@@ -10,6 +10,7 @@ import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { openChatScene, type ChatScene } from '#test/support/business/chat-scene.js';
 import { projectRoot } from '#test/support/project-files.js';
+import { approvePending } from '#test/support/panel/approve-pending.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
@@ -315,6 +316,9 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
     await page.locator('.ant-form-item-explain-error', { hasText: 'without a path' }).waitFor();
     await page.getByLabel('Allowed websites').fill('https://www.hospital.example');
     await page.getByLabel('Reverse proxies').fill('10.20.0.8');
+    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
+    await approvePending(panel);
     await page.getByRole('button', { name: 'Save' }).click();
     await page.getByText('Saved.').waitFor();
     assert.equal((await readChatSettings(node.admin)).settings.allowedOrigins, [

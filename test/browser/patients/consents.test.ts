@@ -98,11 +98,11 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
       'Time-stamp service address': timeStampUrl,
     };
     for (const [label, value = ''] of Object.entries(values)) await fill(label, value);
-    await pages.submit('**/api/consents/settings', () => button('Save').click());
-    await approvePending(pages.panel);
     await button('Save').click();
     await pages.page.locator('.ant-form-item-explain-error').getByText('Fill in this field').waitFor();
     await fill('Trusted root certificates', trustedRoots!);
+    await pages.submit('**/api/consents/settings', () => button('Save').click());
+    await approvePending(pages.panel);
     await button('Save').click();
     await button('Test the saved settings').waitFor();
     await openTab(1);

@@ -4,6 +4,7 @@ import { createAdapter } from '#appliance/business/patients/connectors/adapters.
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { ErrorBody } from '#web-admin/http/endpoint.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
+import { approvePending } from '#test/support/panel/approve-pending.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { storeSettings } from '#test/support/panel/store-settings.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
@@ -28,8 +29,10 @@ async function open(t: TestContext, hasBusiness = false) {
   });
   t.defer(() => panel.server.close());
   await panel.server.ready();
+  // An approval is for the account that has asked for it.
+  const operator = await panel.logIn(['operations']);
   const send = async (role: string, path: string, payload?: object) => {
-    const headers = panel.headers(await panel.logIn([role]));
+    const headers = panel.headers(role === 'operations' ? operator : await panel.logIn([role]));
     return panel.server.inject({ url: `/api/${path}`, headers, ...(payload && { method: 'POST', payload }) });
   };
   /** Saves the chat settings as the page does. Returns the code of the error, if there is one. */
@@ -64,8 +67,11 @@ spec('services in the panel', { deadlineMs: 30_000 }, (it, before) => {
   });
 
   it('has the business process apply saved settings before it answers', async (t) => {
-    const { node, editChat } = await open(t, true);
-    await editChat({ isEnabled: true, publicUrl: 'https://chat.example' });
+    const { node, panel, editChat } = await open(t, true);
+    const enabled = { isEnabled: true, publicUrl: 'https://chat.example' };
+    assert.is(await editChat(enabled), 'PANEL_APPROVAL_REQUIRED');
+    await approvePending(panel);
+    assert.is(await editChat(enabled), undefined);
     node.clock.skipMs(60_000);
     const { alarms } = await node.panel('status');
     assert.equal(

@@ -195,6 +195,7 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
       saveSms,
       { gateway },
       { reportPortal },
+      { reportPortal: { ...reportPortal, validMinutes: 31 } },
       ...changes.map((change) => ({ gateway: { ...gateway, ...change } })),
     );
     assert.is(await saveSms({ perSecond: 5 }), 'done');

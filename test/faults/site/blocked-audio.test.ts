@@ -5,6 +5,7 @@ import { wardline } from '#test/support/backup/backup-commands.js';
 import { CallLab, CARRIER_HZ, rings } from '#test/support/box/call-lab.js';
 import { addNat, addPhoneAddress } from '#test/support/box/eavesdropper.js';
 import { makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';
+import { sendApproved } from '#test/support/site/operations.js';
 import type { PanelSession } from '#test/support/site/panel-session.js';
 import { EMERGENCY_NUMBER, MAIN_NUMBER, StorySite } from '#test/support/site/story.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -94,7 +95,7 @@ spec('audio that the firewall would drop', { deadlineMs: 150_000 }, (it, before)
 
   it("finds a carrier's unlisted media gateway in a call, and repairs that call", async () => {
     await box.runIn('trunk', ['ip', 'address', 'add', '10.77.0.21/32', 'dev', 'eth0']);
-    await operator.post('trunks', {
+    const trunk = {
       id: 'second',
       kind: 'static',
       host: '10.77.0.21',
@@ -103,7 +104,8 @@ spec('audio that the firewall would drop', { deadlineMs: 150_000 }, (it, before)
       callsMax: 30,
       callerId: '+861065129000',
       drWay: 'manual',
-    });
+    };
+    await sendApproved(await site.panel('dutyManager'), 'weakerCheck', () => operator.post('trunks', trunk));
     await site.lab.openCarrier({ agent: 'gateway', address: '10.77.0.21' });
     const phone = await site.logInAgent('8006');
     const callerLeg = await site.lab.trunk.call('gateway', MAIN_NUMBER, '13800137413');

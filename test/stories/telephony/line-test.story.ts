@@ -3,6 +3,7 @@ import { IMS_CARRIER, imsTrunk } from '#ops/tooling/lab/reference-carrier.js';
 import { SPARE_TRUNK_PORT } from '#ops/tooling/lab/single-mode.js';
 import { LAN } from '#test/support/box/test-box.js';
 import { faultsOf } from '#test/support/sip/line-steps.js';
+import { sendApproved } from '#test/support/site/operations.js';
 import { story } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';
 import { eventually, notYet } from '#test/support/wait.js';
@@ -34,7 +35,9 @@ story('an operator connects an IMS account, and the line test names each of five
     });
   };
 
-  await save('trunks', { id: 'ims', domain: 'carrier.example' });
+  await sendApproved(await site.panel('dutyManager'), 'weakerCheck', () =>
+    save('trunks', { id: 'ims', domain: 'carrier.example' }),
+  );
   try {
     await expectRefusal('registration domain', /REGISTER sip:carrier\.example .*SIP\/2.0 403/s);
     await save('trunks/ims', { password: 'mistyped' });

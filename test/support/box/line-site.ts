@@ -4,6 +4,7 @@ import type { HostPort } from '#ops/softphone/sip-wire.js';
 import { LAB_LINE, LINE_CARRIER } from '#ops/tooling/lab/box-plan.js';
 import type { Box } from '#ops/tooling/lab/box.js';
 import { UaFarm } from '#ops/tooling/lab/ua-farm.js';
+import { sendApproved } from '../site/operations.js';
 import { PanelSession } from '../site/panel-session.js';
 import type { TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
@@ -64,7 +65,10 @@ export class LineSite {
     const { trunks } = await this.box.requestCallControl('a', 'devices', {});
     const revision = trunks.find((one) => one.id === id)?.revision;
     const panel = await PanelSession.logIn(this.box, '10.77.0.11', 'operations');
-    await panel.post(`trunks/${id}`, { ...trunk, line: LAB_LINE, revision });
+    const approver = await PanelSession.logIn(this.box, '10.77.0.11', 'dutyManager');
+    await sendApproved(approver, 'weakerCheck', () =>
+      panel.post(`trunks/${id}`, { ...trunk, line: LAB_LINE, revision }),
+    );
     await this.untilRedundant();
   }
 

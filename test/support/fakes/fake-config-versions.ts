@@ -95,7 +95,12 @@ export class FakeConfigVersions implements ConfigVersionsPort {
     return this.#activate(kind, version, changedBy);
   }
 
-  async rollBack(kind: string, activatedBy: string, insteadOf?: number): Promise<ConfigVersion> {
+  async rollBack(
+    kind: string,
+    activatedBy: string,
+    insteadOf?: number,
+    admit?: (version: number) => Promise<void>,
+  ): Promise<ConfigVersion> {
     await this.#reach();
     const active = this.#stored.find((one) => one.kind === kind && one.isActive);
     if (insteadOf !== undefined && insteadOf !== active?.version)
@@ -107,6 +112,7 @@ export class FakeConfigVersions implements ConfigVersionsPort {
       .sort((a, b) => (b.activatedWallMs ?? 0) - (a.activatedWallMs ?? 0));
     if (previous === undefined)
       throw clusterErrors.STORE_NO_SUCH_CONFIG({ kind, version: 'previously active' });
+    await admit?.(previous.version);
     const activated = await this.activate(kind, previous.version, activatedBy);
     this.#stored = this.#stored.map((one) =>
       one.kind === kind && one.version === active?.version ? { ...one, isRolledBack: true } : one,

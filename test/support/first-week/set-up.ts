@@ -151,7 +151,7 @@ export const steps: Steps = {
     await operator.see('持有地址');
   },
 
-  'adds the E1 gateway as its backup': async ({ operator }) => {
+  'adds the E1 gateway as its backup': async ({ operator, manager }) => {
     await operator.open('trunks');
     await operator.click('新增中继');
     await operator.page.getByText('E1 网关', { exact: true }).click();
@@ -160,7 +160,7 @@ export const steps: Steps = {
     await operator.field('#allowedSources').blur();
     await enterCommonTrunkFields(operator);
     await operator.choose('#backupFor', 'main');
-    await operator.submit();
+    await operator.saveWithApproval('/trunks', manager.approve);
     await operator.see(`${CARRIER_ADDRESS}:5060`);
   },
 

@@ -11,6 +11,7 @@ import { CallLab, CARRIER_HZ, isOver, rings, type Party } from '../box/call-lab.
 import { DR_ADDRESSES, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '../box/test-box.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { importFile } from '../panel/import-file.js';
+import { sendApproved } from '../site/operations.js';
 import { PanelSession } from '../site/panel-session.js';
 import type { TestContext } from '../spec.js';
 import { eventually, notYet, waitFor } from '../wait.js';
@@ -93,11 +94,14 @@ export class PilotSite {
     const site = new PilotSite(box, lab, await PbxPeers.start(t, box.plan, lab));
 
     const panel = await PanelSession.logIn(box, SERVICE_ADDRESSES.a, 'operations');
-    await importFile(
-      (body) => panel.post('devices/import/trunks', body),
-      readFileSync(`${GUIDE_FILES}/trunk.csv`),
+    const approver = await PanelSession.logIn(box, SERVICE_ADDRESSES.a, 'dutyManager');
+    await sendApproved(approver, 'weakerCheck', () =>
+      importFile(
+        (body) => panel.post('devices/import/trunks', body),
+        readFileSync(`${GUIDE_FILES}/trunk.csv`),
+      ),
     );
-    await panel.post('trunks', CARRIER_TRUNK);
+    await sendApproved(approver, 'weakerCheck', () => panel.post('trunks', CARRIER_TRUNK));
     const config = { ...calls.routing, outbound: OUTBOUND_RULES };
     const { version } = await panel.post<{ version: number }>('routing/versions', { config });
     await panel.post(`routing/versions/${String(version)}/activate`);

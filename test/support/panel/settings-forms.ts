@@ -48,14 +48,14 @@ export interface SettingsForm {
 }
 
 /** The recorders and the hosts' hardware and network, which both panels share. */
-function fakeMachines() {
+export function fakeMachines() {
   const state = { s3: { settings: null, updatedWallMs: 0 } as View, ups: HEALTHY, network: EXAMPLE_NETWORK };
   const recorder = createClient<ArchiveContract>(async (name, { settings }: View) => {
     if (name === 'setS3') state.s3 = { settings, updatedWallMs: Number(state.s3.updatedWallMs) + 1 };
     return name === 's3Settings' ? state.s3 : { alarms: [], compression: { opusMs: 0, fallbackMs: 0 } };
   });
   const host: Readonly<Record<string, (params: View) => unknown>> = {
-    membership: () => ({ hosts: [{ id: 'a' }, { id: 'b' }, { id: 'v' }] }),
+    membership: () => ({ hosts: [{ id: 'a' }, { id: 'b' }, { id: 'v' }], invitations: [] }),
     monitoringStatus: () => ({ isSnmpInstalled: true }),
     nodeBackups: () => ({ backups: [] }),
     hardwareStatus: () => state.ups,
@@ -166,7 +166,7 @@ export const SETTINGS_FORMS: Readonly<Partial<Record<ContractKey, Setup>>> = {
   'POST /api/surge/plan': nested('waitSeconds', 100, 'plan'),
   'POST /api/contact-limit': flat('perWeek', 30),
   'POST /api/follow-up/settings': flat('toHour', 12),
-  'POST /api/risk/limits': flat('codesPerSource', 30),
+  'POST /api/risk/limits': flat('upcomingPerPhone', 30),
   'POST /api/surveys/settings': {
     edit: ({ settings }, mark) => ({ ...settings, links: { ...settings.links, toHour: 12 + mark } }),
     markOf: ({ settings }) => settings.links.toHour - 12,
@@ -182,7 +182,11 @@ export const SETTINGS_FORMS: Readonly<Partial<Record<ContractKey, Setup>>> = {
     needsApproval: true,
   },
   'POST /api/report-release': {
-    edit: ({ kinds }, mark) => ({ publicUrl: '', kinds, sensitiveWords: [`word ${mark}`] }),
+    edit: ({ kinds, sensitiveWords }, mark) => ({
+      publicUrl: '',
+      kinds,
+      sensitiveWords: [...sensitiveWords, `word ${mark}`],
+    }),
     markOf: ({ sensitiveWords }) => lastDigit(sensitiveWords),
   },
   'POST /api/clinic-map': {

@@ -25,16 +25,16 @@ export async function requestAndApprove(
 }
 
 /** Sends a request that needs a second person, approves it, and sends it again. */
-export async function sendApproved(
+export async function sendApproved<T>(
   approver: PanelSession,
   kind: ApprovalKind,
-  send: () => Promise<unknown>,
-): Promise<void> {
+  send: () => Promise<T>,
+): Promise<T> {
   await assertRejects(send(), /PANEL_APPROVAL_REQUIRED/);
   const requests = await approver.get<readonly ApprovalView[]>('approvals');
   const { approvalId } = requests.find((one) => one.kind === kind && one.state === 'pending')!;
   await approver.post(`approvals/${approvalId}/decision`, { decision: 'approve' });
-  await send();
+  return send();
 }
 
 /** Waits until the latest operation of a kind has ended, and asserts that it has passed. */

@@ -4,6 +4,7 @@ import { CONVERSATION_DAYS_DEFAULT } from '#cluster/store/tables/conversations.j
 import type { ChatSettings } from '#cluster/schema/chat.js';
 import { configHints } from '#cluster/schema/hints.js';
 import type { Problem } from '#cluster/schema/problems.js';
+import { listChatWeakenings } from '#cluster/rules/identity/weaker-checks.js';
 import { defineSettings } from '../../base/settings.js';
 
 const INITIAL: ChatSettings = {
@@ -52,6 +53,7 @@ export const chatSettings = defineSettings({
   kind: 'chat',
   initial: INITIAL,
   findProblems,
+  listWeakenings: listChatWeakenings,
   toStored: ({ settings }) => normalise(settings),
 });
 

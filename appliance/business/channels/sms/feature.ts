@@ -44,12 +44,11 @@ import { applyReceipts, hasDueReceipts, readNextReceiptWallMs } from './sms-rece
 import { idOf, smsIdOf } from './sms-rows.js';
 import { isReachable, SmsSender, type Link } from './sms-sender.js';
 import type { CopyOf } from '../../base/settings.js';
-import { abilitiesOf, smsSettings } from './sms-settings.js';
+import { abilitiesOf, REPORT_LINK_MINUTES, smsSettings } from './sms-settings.js';
 
 const QUEUED_AT_ONCE_MAX = 500;
 const DOWN_ALARM_MS = 60_000;
 const DELIVERY_CHECK_MS = 30_000;
-const REPORT_LINK_MINUTES = 30;
 /** Lets the receipts of a broadcast share a commit. */
 const RECEIPT_PAUSE_MS = 100;
 

@@ -101,6 +101,7 @@ const INITIAL: SmsSettings = {
 
 const PLACEHOLDERS = ['number', 'text', 'id', 'account', 'secret', 'sender', 'token'];
 const TOKEN = '{token}';
+export const REPORT_LINK_MINUTES = 30;
 
 /** A gateway such as Kannel is told the callback URL in each request. The stored request has the token itself. */
 function replaceInRequest(
@@ -132,10 +133,11 @@ function receiverOf({ gateway, reportPortal }: SmsSettings): Receiver {
   return { ...receiver, callbackSources: callbackSources?.join(' '), reportPortal: reportPortal?.url };
 }
 
-/** Lists what would let one person write to more patients, or choose the words that many get. */
+/** Lists what would let one person write to more patients, choose the words that many get, or keep a link open for longer. */
 function listWidenings(saved: SmsSettings, next: SmsSettings): Readonly<Record<string, string>> {
   const { recipientsPerUser = RECIPIENTS_PER_USER, freeTextRecipientsPerKey = Infinity } = saved;
   const raised = (limit: number, wanted = 0): string => (wanted > limit ? String(wanted) : '');
+  const minutesOf = (one: SmsSettings): number => one.reportPortal?.validMinutes ?? REPORT_LINK_MINUTES;
   const reworded = next.templates.filter(({ id, text, providerId }) =>
     saved.templates.every((one) => one.id !== id || one.text !== text || one.providerId !== providerId),
   );
@@ -145,6 +147,7 @@ function listWidenings(saved: SmsSettings, next: SmsSettings): Readonly<Record<s
       .join(' '),
     recipientsPerUser: raised(recipientsPerUser, next.recipientsPerUser),
     freeTextRecipientsPerKey: raised(freeTextRecipientsPerKey, next.freeTextRecipientsPerKey),
+    'reportPortal.validMinutes': raised(minutesOf(saved), minutesOf(next)),
     signature: next.signature === saved.signature ? '' : (next.signature ?? ''),
     templates: reworded
       .map(({ id, text, providerId = '' }) => `${id} “${text}” ${providerId}`.trim())

@@ -1,4 +1,5 @@
 /** Stores the limits of self-service. They are read for each request, so a change applies at once on every node. */
+import { listLimitWeakenings } from '#cluster/rules/identity/weaker-checks.js';
 import { defineSettings } from '../../base/settings.js';
 import type { SelfServiceLimits } from './schemas.js';
 
@@ -16,4 +17,5 @@ export const DEFAULT_LIMITS: SelfServiceLimits = {
 export const { readLatest: readSelfServiceLimits, save: saveSelfServiceLimits } = defineSettings({
   kind: 'self-service-limits',
   initial: DEFAULT_LIMITS,
+  listWeakenings: listLimitWeakenings,
 });

@@ -7,6 +7,7 @@ import type { ConsentSettings } from '#cluster/schema/consents.js';
 import { configHints } from '#cluster/schema/hints.js';
 import { createDemoSigningCa, type DemoSigningCa } from '#firmware-config/secrets/demo-signing-ca.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
+import { listSigningWeakenings } from '#cluster/rules/identity/weaker-checks.js';
 import type { DataContext } from '../../base/context.js';
 import { defineSettings, type CopyOf } from '../../base/settings.js';
 import { consentErrors } from './errors.js';
@@ -85,6 +86,7 @@ export const consentSettings = defineSettings<ConsentSettings, Pick<SigningConfi
   initial: { hospital: { zh: '', en: '' }, publicUrl: '', validHours: 0, provider: 'demo' },
   complete: (input, saved) => withSavedSecrets(input, saved.settings),
   findProblems,
+  listWeakenings: listSigningWeakenings,
   toStored: ({ settings, demoCa = createDemoSigningCa() }) => ({ settings, demoCa }),
   fromStored: (document: SigningConfig) => document,
 });

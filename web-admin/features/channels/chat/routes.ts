@@ -10,6 +10,7 @@ import {
 import { ChatSettingsSchema } from '#cluster/schema/chat.js';
 import { CONFIG_BYTES_MAX } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
+import { withWeakeningApproval } from '#web-admin/http/approve-weakening.js';
 import { askEveryNode } from '../../patients/his/business-nodes.js';
 import type { Parts } from './feature.js';
 import { CHAT_VIEWERS } from './model/roles.js';
@@ -34,13 +35,15 @@ export const routes = {
     handle: ({ context }) => readChatSettings(context),
   }),
   'POST /api/chat/settings': route({
-    summary: 'Replace the web chat settings',
+    summary: 'Replace the web chat settings; a new address, website, proxy or code template needs approval',
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
     body: editedSettings(ChatSettingsSchema),
     response: SavedVersion,
-    async handle({ context, account, body: { version, ...settings }, audit }) {
-      const saved = await saveChatSettings(context, { settings, version, by: account.name });
+    async handle({ parts, context, account, body: { version, ...settings }, audit }) {
+      const saved = await withWeakeningApproval(parts, account, (approved) =>
+        saveChatSettings(context, { settings, version, by: account.name, approved }),
+      );
       audit('chatSettingsSaved', settings.isEnabled ? 'enabled' : 'disabled', {
         chatOrigins: settings.allowedOrigins.join(' '),
         chatRetentionDays: String(settings.retentionDays),

@@ -61,6 +61,7 @@ import { assertSecondPerson, findRefusal } from '#web-admin/auth/approvals.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { importEndpoint, ImportRequest, runImport } from '#web-admin/http/run-import.js';
+import { withWeakeningApproval } from '#web-admin/http/approve-weakening.js';
 import type { Parts } from './feature.js';
 import { hints, messages } from './messages.js';
 import { RISK_MANAGERS, RISK_SOURCE_MANAGERS, RISK_VIEWERS } from './model/roles.js';
@@ -156,12 +157,15 @@ export const routes = {
     handle: ({ context }) => readSelfServiceLimits(context),
   }),
   'POST /api/risk/limits': route({
-    summary: 'Set the budgets of SMS codes and the limits of self-service bookings; audited',
+    summary:
+      'Set the budgets of SMS codes and the limits of self-service bookings; a larger budget needs approval; audited',
     access: RISK_MANAGERS,
     body: editedSettings(SelfServiceLimits),
     response: SavedVersion,
-    async handle({ context, account, body: { version, ...settings }, audit }) {
-      const saved = await saveSelfServiceLimits(context, { settings, version, by: account.name });
+    async handle({ parts, context, account, body: { version, ...settings }, audit }) {
+      const saved = await withWeakeningApproval(parts, account, (approved) =>
+        saveSelfServiceLimits(context, { settings, version, by: account.name, approved }),
+      );
       const detail = Object.fromEntries(
         Object.entries(settings).map(([name, value]) => [name, String(value)]),
       );

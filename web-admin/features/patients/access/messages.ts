@@ -149,9 +149,9 @@ export const messages = {
     en: 'Withheld: kind unknown. List the examination under its kind.',
     zh: '不显示：类别不明。请将该项目列入所属类别。',
   },
-  'approvalAction.reportAddress': {
-    en: 'Send patients to {subject} for their reports',
-    zh: '让患者通过 {subject} 查看报告',
+  'approvalAction.weakerCheck': {
+    en: "Change what patients' identity checks rely on or open: {subject}",
+    zh: '更改患者身份核验的依据或核验后可见的内容：{subject}',
   },
   'releaseVerdict.kindWithheld': { en: 'Withheld: its kind is not released', zh: '不显示：该类别未开放' },
   'releaseVerdict.sensitivityUnknown': {

@@ -21,7 +21,7 @@ import {
   ReportRelease,
   type ClinicMap,
 } from '#appliance/business/patients/access/schemas.js';
-import { withApproval } from '#web-admin/auth/approvals.js';
+import { withWeakeningApproval } from '#web-admin/http/approve-weakening.js';
 import { routeWith } from '#web-admin/http/route.js';
 import type { Parts } from './feature.js';
 
@@ -68,18 +68,14 @@ export const routes = {
   }),
   'POST /api/report-release': route({
     summary:
-      'Replace the rules at once, also for links that have been sent; a new address needs the approval `reportAddress`; audited',
+      'Replace the rules at once, also for links that have been sent; a new address or a wider release needs approval; audited',
     access: REPORT_RELEASERS,
     body: editedSettings(ReportRelease),
     response: SavedVersion,
-    async handle({ context, identity, account, body: { version, ...rules }, audit }) {
-      const before = await readReportRelease(context);
-      const save = () => saveReportRelease(context, { settings: rules, version, by: account.name });
-      // With a later version, the address would have been compared with rules that the save does not replace.
-      const isKept = rules.publicUrl === before.publicUrl && version <= before.version;
-      const saved = await (isKept || rules.publicUrl === ''
-        ? save()
-        : withApproval(identity, account, { kind: 'reportAddress', subject: rules.publicUrl }, save));
+    async handle({ parts, context, account, body: { version, ...rules }, audit }) {
+      const saved = await withWeakeningApproval(parts, account, (approved) =>
+        saveReportRelease(context, { settings: rules, version, by: account.name, approved }),
+      );
       audit('reportReleaseChanged', rules.publicUrl);
       for (const kind of REPORT_KINDS)
         if (rules.kinds[kind].isReleased) audit('reportKindReleased', '', { releasedKind: kind });

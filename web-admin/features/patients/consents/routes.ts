@@ -49,7 +49,7 @@ import type { PatientCard } from '#cluster/contracts/business.js';
 import { VERIFICATION_RESULTS, VERIFIED_BYTES_MAX } from '#cluster/schema/consent-types.js';
 import { ConsentSettingsSchema } from '#cluster/schema/consents.js';
 import type { Session } from '#web-admin/auth/identity.js';
-import { withWordingApproval } from '#web-admin/http/approve-wording.js';
+import { withWeakeningApproval } from '#web-admin/http/approve-weakening.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import { CONFIG_BYTES_MAX } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
@@ -125,9 +125,8 @@ export const routes = {
     async handle({ parts, context, account, body: { version, ...settings }, audit }) {
       const { serviceUrl, timeStampUrl } = settings;
       await checkDestinations(parts, account, { serviceUrl, timeStampUrl });
-      const saved = (await readConsentSettings(context)).settings?.publicUrl;
-      const next = await withWordingApproval(parts, account, { saved, next: settings.publicUrl }, () =>
-        saveConsentSettings(context, { settings, version, by: account.name }),
+      const next = await withWeakeningApproval(parts, account, (approved) =>
+        saveConsentSettings(context, { settings, version, by: account.name, approved }),
       );
       audit('signingSettingsSaved', next, { signingProvider: settings.provider });
       return { version: next };

@@ -6,6 +6,7 @@ import { opaqueObject, strict } from '#appliance/business/base/schemas.js';
 import { configHints } from '#cluster/schema/hints.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import { routeWith } from '#web-admin/http/route.js';
+import { withWeakeningApproval } from '#web-admin/http/approve-weakening.js';
 import { deviceErrors } from '../phones/errors.js';
 import { rollOut } from '../phones/rollout.js';
 import { Applied } from '../phones/schemas.js';
@@ -134,16 +135,19 @@ export const routes = {
       await checkDestinations(parts, account, Object.fromEntries(hosts));
       const secrets = file.secrets === undefined ? undefined : await decrypt(file.secrets, passphrase);
       const { realm } = await commands.ask('calls', 'exportConfig');
-      const { version } = await commands.ask('calls', 'importConfig', {
-        routing: file.routing,
-        settings: file.settings,
-        options: file.options,
-        ...(file.flows === undefined ? {} : { flows: file.flows }),
-        agents: withSecrets(file, 'agents', secrets, realm),
-        phones: withSecrets(file, 'phones', secrets, realm),
-        trunks: withSecrets(file, 'trunks', secrets, realm),
-        by: account.name,
-      });
+      const { version } = await withWeakeningApproval(parts, account, (approved) =>
+        commands.ask('calls', 'importConfig', {
+          routing: file.routing,
+          settings: file.settings,
+          options: file.options,
+          ...(file.flows === undefined ? {} : { flows: file.flows }),
+          agents: withSecrets(file, 'agents', secrets, realm),
+          phones: withSecrets(file, 'phones', secrets, realm),
+          trunks: withSecrets(file, 'trunks', secrets, realm),
+          by: account.name,
+          approved,
+        }),
+      );
       audit('configImported', settings.siteId, { deviceVersion: String(version) });
       return rollOut(parts, version);
     },

@@ -14,6 +14,7 @@ import { FlowsConfigSchema } from '#cluster/schema/flows.js';
 import { configHints } from '#cluster/schema/hints.js';
 import { CONFIG_BYTES_MAX, VIEWERS } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
+import { withWeakeningApproval } from '#web-admin/http/approve-weakening.js';
 import { audited, readConfig } from '../../platform/config-versions/commands.js';
 import { insteadOf, version, versionsOf, VersionView } from '../../platform/config-versions/schemas.js';
 import { countCalls } from './count-calls.js';
@@ -146,7 +147,9 @@ export const routes = {
     response: VersionView,
     isPassThrough: true,
     handle({ parts, commands, account, session, params, query }) {
-      const command = commands.ask('calls', 'activateFlows', { ...params, ...query, by: account.name });
+      const command = withWeakeningApproval(parts, account, (approved) =>
+        commands.ask('calls', 'activateFlows', { ...params, ...query, by: account.name, approved }),
+      );
       return audited(parts, session, 'flowsActivated', command);
     },
   }),
@@ -158,7 +161,9 @@ export const routes = {
     response: VersionView,
     isPassThrough: true,
     handle({ parts, commands, account, session, query }) {
-      const command = commands.ask('calls', 'rollBackFlows', { ...query, by: account.name });
+      const command = withWeakeningApproval(parts, account, (approved) =>
+        commands.ask('calls', 'rollBackFlows', { ...query, by: account.name, approved }),
+      );
       return audited(parts, session, 'flowsRolledBack', command);
     },
   }),

@@ -5,6 +5,7 @@ import type { DeviceChange } from '#cluster/schema/devices.js';
 import { TELEPHONY_DEFAULTS } from '#cluster/schema/telephony-defaults.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
+import { withWeakeningApproval } from '#web-admin/http/approve-weakening.js';
 import type { Parts } from './feature.js';
 import { provisioningPathOf } from './model/phone-files.js';
 import { rollOut } from './rollout.js';
@@ -50,10 +51,9 @@ export async function change(
 ): Promise<Changed> {
   const { commands, identity } = parts;
   await checkDestinations(parts, account, hostsOf(command));
-  const { version, phones } = await commands.ask('calls', 'changeDevices', {
-    change: command,
-    by: account.name,
-  });
+  const { version, phones } = await withWeakeningApproval(parts, account, (approved) =>
+    commands.ask('calls', 'changeDevices', { change: command, by: account.name, approved }),
+  );
   identity.audit(account.accountId, action, subject, 'done', { deviceVersion: String(version) });
   return { ...(await rollOut(parts, version)), phones: phones.map(credentialsOf) };
 }

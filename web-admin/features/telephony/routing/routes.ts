@@ -10,6 +10,7 @@ import type { Session } from '#web-admin/auth/identity.js';
 import { CONFIG_BYTES_MAX } from '#web-admin/http/endpoint.js';
 import { queryAllNodes } from '#web-admin/http/primary-site-commands.js';
 import { routeWith } from '#web-admin/http/route.js';
+import { withWeakeningApproval } from '#web-admin/http/approve-weakening.js';
 import { audited, readConfig } from '../../platform/config-versions/commands.js';
 import { insteadOf, version, VersionView } from '../../platform/config-versions/schemas.js';
 import type { Parts } from './feature.js';
@@ -136,11 +137,9 @@ export const routes = {
     response: VersionView,
     isPassThrough: true,
     handle({ parts, commands, account, session, params, query }) {
-      const command = commands.ask('calls', 'activateRouting', {
-        ...params,
-        ...query,
-        by: account.name,
-      });
+      const command = withWeakeningApproval(parts, account, (approved) =>
+        commands.ask('calls', 'activateRouting', { ...params, ...query, by: account.name, approved }),
+      );
       return audited(parts, session, 'routingActivated', command);
     },
   }),
@@ -152,7 +151,9 @@ export const routes = {
     response: VersionView,
     isPassThrough: true,
     handle({ parts, commands, account, session, query }) {
-      const command = commands.ask('calls', 'rollBackRouting', { ...query, by: account.name });
+      const command = withWeakeningApproval(parts, account, (approved) =>
+        commands.ask('calls', 'rollBackRouting', { ...query, by: account.name, approved }),
+      );
       return audited(parts, session, 'routingRolledBack', command);
     },
   }),

@@ -16,6 +16,7 @@ import {
   planStartingRouting,
 } from '#firmware-config/defaults/starting-config.js';
 import type { Session } from '#web-admin/auth/identity.js';
+import { withWeakeningApproval } from '#web-admin/http/approve-weakening.js';
 import { audited } from '../../platform/config-versions/commands.js';
 import type { Parts } from './feature.js';
 import { readRouting } from './model/edit-routing.js';
@@ -85,7 +86,9 @@ export async function applyStartingConfig(
   for (const [kind, active, config] of changes) {
     if (isDeepStrictEqual(config, active.config)) continue;
     const { version } = await commands.ask('calls', `propose${kind}`, { config, by });
-    const activation = commands.ask('calls', `activate${kind}`, { version, by, insteadOf: active.version });
+    const activation = withWeakeningApproval(parts, session.account, (approved) =>
+      commands.ask('calls', `activate${kind}`, { version, by, insteadOf: active.version, approved }),
+    );
     await audited(parts, session, `${kind.toLowerCase()}Activated`, activation);
   }
 }

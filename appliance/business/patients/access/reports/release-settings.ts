@@ -1,6 +1,7 @@
 /** Stores which reports patients may read. The rules are read for each view, so a change applies at once on every node. */
 import type { Report } from '#cluster/contracts/patient.js';
 import { openGenuine } from '#cluster/store/data-key-port.js';
+import { listReleaseWeakenings } from '#cluster/rules/identity/weaker-checks.js';
 import type { DataContext } from '../../../base/context.js';
 import { defineSettings, withOwnVersion } from '../../../base/settings.js';
 import { decryptFields } from '../../patient-index/index-rows.js';
@@ -25,6 +26,7 @@ export const { readLatest: readReportRelease, save: saveReportRelease } = define
     releasesAny(rules) && !URL.canParse(rules.publicUrl)
       ? [{ path: 'publicUrl', problem: 'is missing or invalid', fix: accessHints.reportUrl.en }]
       : [],
+  listWeakenings: listReleaseWeakenings,
   toStored: withOwnVersion,
 });
 

@@ -1,10 +1,13 @@
-import { REPORT_RELEASERS } from '#appliance/business/patients/access/model/roles.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { settingRule, type ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
 
 export const ACCESS_APPROVALS = {
-  // The server at this address sees each patient's date of birth, SMS code and reports.
-  reportAddress: {
-    ...settingRule('dataFlow', (address) => `send patients to ${address} for their reports`),
-    requesters: REPORT_RELEASERS,
+  /** Every feature requests it through `withWeakeningApproval`. The route decides who may change which settings. */
+  weakerCheck: {
+    ...settingRule(
+      'dataFlow',
+      (changes) => `change what patients' identity checks rely on or open: ${changes}`,
+    ),
+    requesters: [...OPERATOR_ROLES, 'complianceOfficer'],
   },
 } satisfies ApprovalRules;

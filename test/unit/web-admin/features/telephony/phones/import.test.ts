@@ -5,6 +5,7 @@ import { cellReader } from '#cluster/tabular/read-cell.js';
 import type { ImportResponse } from '#web-admin/http/run-import.js';
 import { fixInChinese } from '#test/support/panel/chinese-hints.js';
 import { importFile, placesOf, workbookOf } from '#test/support/panel/import-file.js';
+import { approvePending } from '#test/support/panel/approve-pending.js';
 import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { serveRealDevices } from '#test/support/panel/real-devices.js';
 import { projectRoot } from '#test/support/project-files.js';
@@ -146,6 +147,8 @@ spec('an import of phones or trunks', { deadlineMs: 60_000 }, (it, before) => {
     const forbidden = await upload(csv.replace('10.77.0.30', '127.0.0.9'));
     assert.equal([placesOf(forbidden), panel.store.entries.at(-1)?.action], [['2:host'], 'outboundRefused']);
     assert.match(fixInChinese(forbidden.preview.problems[0]!) ?? '', /root/);
+    assert.match(await upload(csv).then(() => '', String), 'PANEL_APPROVAL_REQUIRED');
+    await approvePending(panel);
     assert.equal(placesOf(await upload(csv)), []);
     assert.is((await upload(csv)).preview.counts.unchanged, 1);
   });
