@@ -9,6 +9,7 @@ import {
   findMachinePaths,
   findMissingPrograms,
   findUnknownCommands,
+  findUntestedPromises,
   findUntrackedNotes,
 } from '#test/support/tidy/documents.js';
 import { findOwnFormats } from '#test/support/tidy/page-formats.js';
@@ -131,6 +132,16 @@ const CHECKS: readonly Check[] = [
       [/^README\.md:1: package\.json has no script "lba"/, { 'README.md': 'npm run lba -- kill' }],
       [/no script "test"/, { 'docs/a.md': 'npm test' }],
       [/^ops\/errors\.ts:1: .*"fix"/, { 'ops/errors.ts': "action: 'Call npm run fix.'" }],
+    ],
+  },
+  {
+    title: 'every security promise names its tests',
+    check: findUntestedPromises,
+    clean: { 'SECURITY.md': '1. One.\n   Tests: [a](test/a.test.ts)\n', 'test/a.test.ts': '' },
+    broken: [
+      [/promise 1 names no test/, { 'SECURITY.md': '1. One.\n2. [a](test/a.test.ts)', 'test/a.test.ts': '' }],
+      [/names the missing test test\/b/, { 'SECURITY.md': '1. One.\n   [b](test/b.test.ts)' }],
+      [/no numbered promise/, { 'SECURITY.md': '- One.' }],
     ],
   },
   {

@@ -3,6 +3,7 @@ import { deviceMethods, type DeviceParts } from '#appliance/call-control/api/dev
 import { openConfig, type RuntimeConfig } from '#appliance/call-control/config/open-config.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
+import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
 import { checkConfigChange } from '#firmware-config/changes/check-change.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
@@ -15,6 +16,7 @@ import type { OpenedPanel } from './open-panel.js';
 export async function serveRealDevices(
   { answers, live }: OpenedPanel,
   folder: string,
+  configVersions: ConfigVersionsPort = new FakeConfigVersions(),
 ): Promise<RuntimeConfig> {
   const site = parseSite(exampleSite());
   const given = parseExampleCalls(site);
@@ -22,7 +24,7 @@ export async function serveRealDevices(
     given,
     site,
     folder,
-    configVersions: new FakeConfigVersions(),
+    configVersions,
     dataKey,
     onChange: () => undefined,
     clock: new FakeClock(),

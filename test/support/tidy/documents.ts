@@ -54,6 +54,20 @@ export function findMissingPrograms(files: ProjectFiles): string[] {
   );
 }
 
+/** Checks that each numbered promise in SECURITY.md links to a test, and that those tests exist. */
+export function findUntestedPromises(files: ProjectFiles): string[] {
+  const promises = [...(files.get('SECURITY.md') ?? '').matchAll(/^(\d+)\. .*(?:\n +.*)*/gm)];
+  if (promises.length === 0) return ['SECURITY.md has no numbered promise'];
+  return promises.flatMap(([text, number = '']) => {
+    const tests = [...text.matchAll(/\]\((test\/[^)]+\.test\.ts)\)/g)].map(([, path = '']) => path);
+    const problems =
+      tests.length === 0
+        ? ['no test']
+        : tests.filter((path) => !files.has(path)).map((path) => `the missing test ${path}`);
+    return problems.map((problem) => `SECURITY.md: promise ${number} names ${problem}`);
+  });
+}
+
 /** Finds notes about unfinished work that do not refer to an ADR or an issue. */
 export function findUntrackedNotes(files: ProjectFiles): string[] {
   return select(files, isCode).flatMap(([path, text]) =>
