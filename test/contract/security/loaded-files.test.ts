@@ -14,6 +14,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { AccessScene, CARDIAC, PSYCHIATRIC, type User } from '#test/support/business/access-scene.js';
 import { obr, obx, pid } from '#test/support/his/hl7-text.js';
 import { runFileJob, untilStored } from '#test/support/his/load-file.js';
+import { measureStall } from '#test/support/main-thread.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { openTestStore } from '#test/support/store/test-store.js';
@@ -124,6 +125,19 @@ spec('a loaded file', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal(await site.approve(id), []);
     assert.is(await site.identify(OWN_NUMBER, OWN_BIRTH), 'matched');
     assert.equal(await site.readLoaded('P77'), ['newPatient']);
+  });
+
+  it('is read beside the main thread, and refused if a record is too costly', async (t) => {
+    const site = await open(t);
+    // The time of the event is unescaped again for each patient.
+    const slow = message(
+      'ADT^A08',
+      `EVN||${'\\X41\\'.repeat(60_000)}`,
+      ...Array<string>(2000).fill(pid('P1')),
+    );
+    const { result, stallMs } = await measureStall(() => site.send(slow, site.operator));
+    assert.ok(stallMs < 200, `the main thread was busy for ${String(stallMs)} ms`);
+    assert.is(result, 'HIS_BAD_FILE');
   });
 
   it("replaces no result of the HIS until a second person has seen both, and is in the patient's access report", async (t) => {

@@ -1,5 +1,6 @@
 /** Turns an inbound HL7 message into events for the patient index. Pure. */
 import { VERSION_PATTERN } from '../../../base/hl7/acknowledgement.js';
+import type { Envelope } from '../../../base/hl7/charset.js';
 import { Hl7Error, type Message, type Segment } from '../../../base/hl7/message.js';
 import type { HisEvent } from '../his-adapter.js';
 import { isSameAuthority } from '../../patient-index/decide-identity.js';
@@ -224,4 +225,8 @@ export function readEvents(
       `at most ${String(EVENTS_MAX)} patients and orders are accepted in one message`,
     );
   return { events, eventWallMs };
+}
+
+export function messageIdOf({ head }: Envelope): string {
+  return [3, 4, 10].map((field) => head?.header.get(field)).join('|');
 }

@@ -17,7 +17,7 @@ import { FRAME_BYTES_MAX, type Frame } from '../../../base/hl7/mllp-frames.js';
 import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { IdentityError, TooLargeError, type AdapterContext, type InboundSink } from '../his-adapter.js';
 import { readInWorker } from '../worker/threads.js';
-import { describeType, type readEvents } from './read-events.js';
+import { describeType, messageIdOf, type readEvents } from './read-events.js';
 import type { FrameInput } from './read-frame.js';
 import type { Dialect } from './read-records.js';
 import { describeRefusal } from './refusals.js';
@@ -36,10 +36,6 @@ const DEFECTS = {
 const UNREADABLE = 'Wardline failed to read the message and keeps it for review; report the fault';
 const TEXT_BYTES_MAX = 1024 * 1024;
 const REPLAYS = {};
-
-export function messageIdOf({ head }: Envelope): string {
-  return [3, 4, 10].map((field) => head?.header.get(field)).join('|');
-}
 
 /** @param lane Its messages are read one at a time. */
 async function read(

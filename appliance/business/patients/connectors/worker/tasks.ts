@@ -6,6 +6,7 @@ import type { FrameInput } from '../hl7/read-frame.js';
 import { loadAdapter } from '../load-adapter.js';
 import type { PushedInput } from '../mapped/pushed-message.js';
 import type { SampleInput } from '../mapped/sample.js';
+import type { FileInput } from '../read-file.js';
 import { checkSize, ROWS, SLOTS, SMALL } from './check-size.js';
 
 interface Operation {
@@ -66,6 +67,10 @@ export const TASKS = {
 
   async readPushed(input: PushedInput, context: AdapterContext) {
     return checkSize((await import('../mapped/pushed-message.js')).readPushed(input, context), SMALL);
+  },
+
+  async readFile(input: FileInput, context: AdapterContext) {
+    return (await import('../read-file.js')).readFile(input, context);
   },
 
   async readSample(input: SampleInput, context: AdapterContext, exchange: Exchange) {

@@ -1,5 +1,4 @@
 /** Reads the slices of an upload into a waiting file (cluster/contracts/his-bulk.ts). It writes nothing to the index. */
-import { isUtf8 } from 'node:buffer';
 import type { ParamsOf } from '#cluster/base/contract.js';
 import {
   SLICE_BYTES,
@@ -7,19 +6,12 @@ import {
   type LoadedSlice,
   type LoadProblem,
 } from '#cluster/contracts/his-bulk.js';
-import { withoutAttachments } from '../../../base/hl7/attachments.js';
-import { decodeMessage, decodeText, readEnvelope } from '../../../base/hl7/charset.js';
-import { Hl7Error } from '../../../base/hl7/message.js';
-import { Timestamps } from '../../../base/hl7/timestamp.js';
 import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
-import { parseTime, readPatient } from '../../connectors/fhir/read-resources.js';
-import { parseResource } from '../../connectors/fhir/resources.js';
-import { HisError, IdentityError } from '../../connectors/his-adapter.js';
-import { readEvents } from '../../connectors/hl7/read-events.js';
-import { messageIdOf } from '../../connectors/hl7/receiver.js';
-import { describeRefusal } from '../../connectors/hl7/refusals.js';
+import { TooLargeError } from '../../connectors/his-adapter.js';
+import type { FileInput } from '../../connectors/read-file.js';
+import { readInWorker } from '../../connectors/worker/threads.js';
 import type { CopyOf } from '../../../base/settings.js';
 import type { storedInterfaces } from '../../connectors/interfaces/stored-interfaces.js';
 import type { IndexKeys } from '../index-keys.js';
@@ -38,8 +30,6 @@ export interface BulkParts {
 }
 
 type SliceRequest = ParamsOf<HisBulkContract['loadSlice']>;
-/** Returns the problem if the record cannot be read. */
-type Reader = (bytes: Buffer) => Omit<ReadRecord, 'line'> | string;
 
 /** One part of the file, and about one transaction of the index. */
 const GROUP_RECORDS = 150;
@@ -51,72 +41,41 @@ const FORMAT_NAMES = { hl7: 'HL7 v2 messages', fhir: 'FHIR NDJSON, with one reso
 
 const badFile = (problem: string): Error => businessErrors.HIS_BAD_FILE({ problem });
 
-function hl7Reader(
-  { keys, counts }: BulkParts,
-  config: InterfaceOfKind<'hl7'>,
-  exportedWallMs: number,
-  timeZone: string,
-): Reader {
-  const { id: interfaceId, charset, assigningAuthority, patientIdType } = config;
-  const dialect = {
-    timestamps: new Timestamps(timeZone),
-    assigningAuthority,
-    patientIdType,
-    isHistory: true,
-    tally: counts.tallyOf(interfaceId),
-  };
-  return (record) => {
-    const bytes = withoutAttachments(record);
-    const envelope = readEnvelope(bytes, charset);
-    try {
-      return {
-        ...readEvents(decodeMessage(bytes, charset, envelope), dialect, exportedWallMs),
-        digest: keys.hash('message', interfaceId, messageIdOf(envelope), decodeText(bytes, envelope.charset)),
-      };
-    } catch (error) {
-      if (!(error instanceof Hl7Error || error instanceof IdentityError)) throw error;
-      return describeRefusal(error).error.message;
+/** Reads in a worker thread, since a record of a file can be as costly as a message (ADR 151). */
+async function readGroup(
+  { keys, counts, directory, files }: BulkParts,
+  group: readonly FileRecord[],
+  { timeZone, ...input }: Omit<FileInput, 'records'> & { readonly timeZone: string },
+): Promise<{ records: ReadRecord[]; unreadable: LoadProblem[] }> {
+  const { id: interfaceId } = input.config;
+  // A copy, or the whole slice would be sent with each group.
+  const sent = group.map(({ bytes }) => bytes && Uint8Array.from(bytes));
+  const context = { timeZone, tally: counts.tallyOf(interfaceId) };
+  const results = await readInWorker(files, 'readFile', { ...input, records: sent }, context).catch(
+    (error: unknown) => {
+      if (!(error instanceof TooLargeError)) throw error;
+      const lines = `${String(group[0]?.line)} to ${String(group.at(-1)?.line)}`;
+      throw badFile(
+        `a record that starts in lines ${lines} takes too much time or memory to read; remove it`,
+      );
+    },
+  );
+  const records: ReadRecord[] = [];
+  const unreadable: LoadProblem[] = [];
+  for (const [index, { line, problem }] of group.entries()) {
+    const read = results[index] ?? problem;
+    if (read === undefined) continue;
+    if (typeof read === 'string') unreadable.push({ line, problem: read });
+    else if ('patient' in read) {
+      const events = [directory.eventOf(read.patient)];
+      const digest = keys.hash('events', interfaceId, JSON.stringify(events));
+      records.push({ line, events, eventWallMs: read.eventWallMs, digest });
+    } else {
+      const digest = keys.hash('message', interfaceId, read.messageId, read.text);
+      records.push({ line, ...read.content, digest });
     }
-  };
-}
-
-function parseLine(bytes: Buffer): unknown {
-  if (!isUtf8(bytes)) throw new HisError('refused', 'the line is not valid UTF-8; convert the file');
-  try {
-    return JSON.parse(bytes.toString());
-  } catch {
-    // The parser's message quotes the line.
-    throw new HisError('refused', 'the line is not JSON; write one whole resource on each line');
   }
-}
-
-function fhirReader(
-  { keys, counts, directory }: BulkParts,
-  config: InterfaceOfKind<'fhir'>,
-  exportedWallMs: number,
-): Reader {
-  const interfaceId = config.id;
-  return (bytes) => {
-    try {
-      const resource = parseResource('Patient', parseLine(bytes));
-      const patient = readPatient(
-        resource,
-        { ...config, nowWallMs: exportedWallMs },
-        counts.tallyOf(interfaceId),
-      );
-      if (patient === undefined) return 'Patient.active or Patient.link: the record is inactive or replaced';
-      const updated = resource.meta?.lastUpdated;
-      const eventWallMs = Math.min(
-        exportedWallMs,
-        updated === undefined ? Infinity : parseTime('Patient.meta.lastUpdated', updated),
-      );
-      const events = [directory.eventOf(patient)];
-      return { events, eventWallMs, digest: keys.hash('events', interfaceId, JSON.stringify(events)) };
-    } catch (error) {
-      if (!(error instanceof HisError)) throw error;
-      return error.message.replace('the response', 'the line');
-    }
-  };
+  return { records, unreadable };
 }
 
 function* inGroups(records: Iterable<FileRecord>): Generator<readonly FileRecord[]> {
@@ -194,18 +153,8 @@ export async function loadSlice(
     throw badFile('position: the file is complete, or this is not "next" of the previous response');
   await parts.files.table.checkRoom(file);
   const { exportedWallMs, unreadable: earlierProblems } = file;
-  const read =
-    config.kind === 'hl7'
-      ? hl7Reader(parts, config, exportedWallMs, timeZone)
-      : fhirReader(parts, config, exportedWallMs);
   for (const group of inGroups(splitRecords(config.kind, slice, file.position, isLast))) {
-    const records: ReadRecord[] = [];
-    const unreadable: LoadProblem[] = [];
-    for (const { line, bytes, problem } of group) {
-      const record = bytes === undefined ? problem : read(bytes);
-      if (typeof record === 'string') unreadable.push({ line, problem: record });
-      else if (record !== undefined) records.push({ line, ...record });
-    }
+    const { records, unreadable } = await readGroup(parts, group, { config, exportedWallMs, timeZone });
     const next = group.at(-1)?.next ?? file.position;
     const isEnd = isLast && next.offset === position.offset + slice.length;
     const whenComplete = file.records + records.length === 0 ? 'stored' : 'waiting';
