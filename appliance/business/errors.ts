@@ -40,6 +40,16 @@ export const businessErrors = defineErrors({
     page: { en: 'Correct this setting.', zh: '请更正以下设置。' },
     note: 'A setting of a campaign is missing or contradicts another.',
   },
+  CAMPAIGN_MORE_WITHHELD: {
+    message: 'more notices are withheld than the request has counted',
+    action: 'Check the withheld notices again, and repeat the request with their present number.',
+    retryable: false,
+    status: 409,
+    page: {
+      en: 'More notices have been withheld meanwhile. Check the list again, and then repeat this.',
+      zh: '期间又有通知被暂缓。请重新核对列表后再操作。',
+    },
+  },
   CAMPAIGN_NOT_APPROVED: {
     message: 'a broadcast starts only when a second person approves it',
     action: 'Request approval on the page of the broadcast.',

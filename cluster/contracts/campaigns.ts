@@ -9,6 +9,8 @@ import {
   type ContactBar,
   type RecipientResult,
   type RecipientState,
+  type SESSION_PARTS,
+  type WithholdingReason,
 } from '../schema/campaign-states.js';
 import { method, type Done } from '../base/contract.js';
 import {
@@ -74,8 +76,23 @@ export interface CancelledSession {
   readonly toWallMs: number;
 }
 
-/** Only the kind `clinic` has a session. It is created by `cancelClinic`, and cannot be edited. */
-export type CampaignSettings = ObjectOf<typeof SETTINGS> & { readonly session?: CancelledSession };
+/** A session whose bookings the HIS has cancelled together, so that it has probably been stopped. */
+export interface StoppedSession {
+  readonly day: string;
+  readonly part: (typeof SESSION_PARTS)[number];
+  readonly departmentCode: string;
+  readonly doctor: string;
+  readonly doctorId: string;
+}
+
+/**
+ * Only the kind `clinic` has a session. It is created by `cancelClinic`, and cannot be edited. A draft of that kind has
+ * `stopped` instead, and no recipients: it asks the staff whether to cancel that session.
+ */
+export type CampaignSettings = ObjectOf<typeof SETTINGS> & {
+  readonly session?: CancelledSession;
+  readonly stopped?: StoppedSession;
+};
 
 export interface RecipientEntry {
   /** Increases in the order in which recipients are added. */
@@ -85,6 +102,12 @@ export interface RecipientEntry {
   readonly appointmentWallMs: number | null;
   /** With `withCells`: the values of its row, other than the name, that a message or a script can contain. */
   readonly cells?: string;
+  /** For a correction or a cancellation. `before` and `after` have the values that differ, and `after` is null for a cancellation. */
+  readonly notice: {
+    readonly before: string;
+    readonly after: string | null;
+    readonly withheldFor: WithholdingReason | null;
+  } | null;
   readonly channel: CampaignChannel;
   readonly state: RecipientState;
   readonly result: RecipientResult | null;
@@ -144,11 +167,15 @@ export const CAMPAIGNS_CONTRACT = {
   /**
    * Safe to repeat. A pause or a stop also withdraws the messages and calls that are still queued.
    * @param approvedBy Needed to start a broadcast.
-   * @throws CAMPAIGN_WRONG_STATE, CAMPAIGN_NOT_APPROVED
+   * @param position Sends or discards only this withheld notice.
+   * @param count The number of withheld notices that the user has seen. If there are more now, nothing happens.
+   * @throws CAMPAIGN_WRONG_STATE, CAMPAIGN_NOT_APPROVED, CAMPAIGN_MORE_WITHHELD
    */
   controlCampaign: method({
     id,
-    action: oneOf('start', 'pause', 'resume', 'stop', 'sendWithheld'),
+    action: oneOf('start', 'pause', 'resume', 'stop', 'sendWithheld', 'discardWithheld'),
+    position: optional(integer(0)),
+    count: optional(integer(0)),
     approvedBy: optional(text(200)),
     changedWallMs,
   }).returns<Done>(),

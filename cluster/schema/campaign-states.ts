@@ -52,6 +52,7 @@ export const CONTACT_BARS = [
   'deceased',
   'doNotContact',
   'appointmentChanged',
+  'unconfirmed',
   'contactLimit',
   'followUpEnded',
 ] as const;
@@ -73,8 +74,11 @@ export const RECIPIENT_RESULTS = [
   'noOutcome',
   // Inherited at a DR promotion. An operator may release it.
   'held',
-  // A correction that Wardline itself may have caused. A supervisor may send it.
+  // A correction or a cancellation that waits for a supervisor, who sends or discards it.
   'withheld',
+  'discarded',
+  // The recipient waits until the HIS states the appointment again.
+  'unconfirmed',
   'noNumber',
   'notMobile',
   'invalidMessage',
@@ -88,6 +92,15 @@ export const RECIPIENT_RESULTS = [
   'stopped',
 ] as const;
 export type RecipientResult = (typeof RECIPIENT_RESULTS)[number];
+
+/**
+ * Why a notice waits for a person.
+ * - `baseline`: Wardline itself may have caused the difference, as by a changed mapping or a restore.
+ * - `deleted`: the HIS has not stated the cancellation, but deleted the row.
+ * - `mass`: many appointments have changed at once.
+ */
+export const WITHHOLDING_REASONS = ['baseline', 'deleted', 'mass'] as const;
+export type WithholdingReason = (typeof WITHHOLDING_REASONS)[number];
 
 /** The variables of a reminder's text, which are also columns of a list. */
 export const CAMPAIGN_VARIABLES = [

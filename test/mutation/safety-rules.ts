@@ -108,6 +108,8 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
   },
   messages: {
     sources: [
+      'appliance/business/channels/campaigns/clinic/stopped-rules.ts',
+      'appliance/business/channels/campaigns/notice-rules.ts',
       'appliance/business/channels/campaigns/plan-reminders.ts',
       'appliance/business/channels/campaigns/reminder-rules.ts',
       'appliance/business/channels/sms/delivery-rules.ts',

@@ -63,6 +63,12 @@ export interface PatientMessagesPort {
   };
   findMobile(phones: readonly string[]): string | undefined;
   sendCode(phones: readonly string[], key: string, code: string, isDecoy?: boolean): Promise<boolean>;
-  sendChange(phones: readonly string[], key: string, kind: ChangeKind, visit: VisitTime): Promise<void>;
+  sendChange(
+    phones: readonly string[],
+    key: string,
+    kind: ChangeKind,
+    visit: VisitTime,
+    bookingPhones?: readonly string[],
+  ): Promise<void>;
   previewBooking(visit: VisitTime): Promise<string>;
 }

@@ -181,14 +181,17 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await a.panel('putInterface', { config: { ...config, isEnabled: false }, by: 'test' });
     await see('No HIS interface polls or receives');
     await pages.page.getByRole('heading', { name: /Blocked/ }).waitFor();
-    await pages.page.getByRole('button', { name: 'Send the changes' }).waitFor();
+    await pages.page.getByRole('button', { name: 'Discard the changes' }).waitFor();
+    const row = pages.page.getByRole('row', { name: /Found after a first poll/ });
+    await row.waitFor();
+    if (SCREENSHOTS !== undefined) await row.scrollIntoViewIfNeeded().then(() => inspect('withheld', '→'));
     assert.equal(await findViolations(pages.page), []);
     await a.panel('putInterface', { config, by: 'test' });
     await scene.tick();
-    assert.is(
-      (await post(['dutyManager'], `/api/campaigns/${id}/control`, { action: 'sendWithheld' })).statusCode,
-      200,
-    );
+    const unseen = { action: 'discardWithheld', count: 0 };
+    assert.is((await post(['dutyManager'], `/api/campaigns/${id}/control`, unseen)).statusCode, 409);
+    await row.getByRole('button', { name: 'Send' }).click();
+    await click('OK');
     await pages.page.getByText('Change withheld: 1').waitFor({ state: 'hidden' });
   });
 

@@ -132,6 +132,34 @@ spec('clinic cancellations in the panel', { deadlineMs: 120_000 }, (it, before) 
     assert.equal(scene.readSms('13911110007'), []);
   });
 
+  it('asks about the sessions that the HIS has stopped, and starts one with its choices filled in', async () => {
+    const { page } = pages;
+    const startWallMs = Math.floor(scene.nowWallMs / HOUR_MS + 3 * 24) * HOUR_MS;
+    for (const [at, doctor] of ['林芳', '林芳', '赵强', '赵强'].entries()) {
+      await scene.book(20 + at, startWallMs);
+      const appointment = { id: `A${20 + at}`, doctor, status: 'cancelled' } as const;
+      await scene.feed({ kind: 'appointment', patientId: `P${20 + at}`, appointment });
+    }
+    await scene.catchUp();
+    await pages.goTo('overview');
+    await switchTo('en');
+    await page.getByRole('link', { name: /Sessions that the HIS may have stopped\s*2/ }).click();
+    const press = (doctor: string, name: string) =>
+      page
+        .getByRole('row', { name: new RegExp(doctor) })
+        .getByRole('button', { name })
+        .click();
+    await see(/心内科 赵强/);
+    await inspect('stopped-sessions');
+    await press('赵强', 'Not stopped');
+    await click('OK');
+    await page.getByText(/心内科 赵强/).waitFor({ state: 'detached' });
+    await press('林芳', 'Review and notify');
+    await click('Notify patients (2)');
+    await scene.untilSms('13911110020', /停诊/);
+    assert.equal(scene.readSms('13911110022'), []);
+  });
+
   it('masks the patients for a supervisor, and refuses an agent', async () => {
     const { server, headers, logIn } = pages.panel;
     const payload = { day, part: 'morning', departmentCode: 'CARD', doctor: '陈明' };

@@ -49,6 +49,16 @@ spec('replies to reminders', { deadlineMs: 60_000 }, (it, before) => {
     store = await openTestStore(t);
   });
 
+  it("reminds at a booking's own number, which can cancel that booking", async (t) => {
+    const { scene, id, set } = await remind(t, 0);
+    const { appointment, ...event } = set(0, 'booked');
+    await scene.feed({ ...event, appointment: { ...appointment, phones: [numberOf(7)] } });
+    await scene.settle();
+    await scene.reply(numberOf(7), '2');
+    await scene.untilSms(numberOf(7), /预约已取消/);
+    await scene.until(id, { delivered: 1, 'delivered declined': 1 });
+  });
+
   it('confirms and cancels once with both nodes working, and passes every other reply to an agent', async (t) => {
     const { scene, id, his } = await remind(t, 0, 1, 2, 3, 4, 5);
     assert.match(scene.readSms(numberOf(0))[0] ?? '', /门诊。确认请回复1，取消请回复2。退订回TD$/);

@@ -290,6 +290,8 @@ spec('reminders and notices under corrections', { deadlineMs: 60_000 }, (it, bef
     }
     await scene.centre.setSmsMode({ mode: 'up' });
     await settle();
+    // The reminder for a new time is planned only once the one for the old time is known not to have gone out.
+    await settle();
     const [final = [], inOrder, reordered] = [0, 100, 200].map((first) =>
       cases.map((_, at) => [read(first + at), read(first + at + 500)]),
     );

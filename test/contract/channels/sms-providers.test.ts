@@ -339,24 +339,37 @@ spec('SMS providers', { deadlineMs: 60_000 }, (it, before) => {
     await untilSent('13911110001', '09:00的门诊已取消');
   });
 
-  it('corrects under the only approved wording, and has the staff tell a cancellation that has none', async (t) => {
+  it('starts no campaign without a template for corrections, and has the staff tell the changes of a running one', async (t) => {
     const { scene, cloud, configure, useCloud, makeToken } = await openCampaigns(t);
     const startWallMs = scene.nowWallMs + 19 * HOUR_MS;
+    const untilTickets = (count: number) =>
+      scene.untilTrue(`there are ${count} tickets`, async () => {
+        await scene.catchUp();
+        return (await store.query(['SELECT 1 FROM tickets'], 'weak', 5000)).length === count;
+      });
     await store.execute([['DELETE FROM tickets']], 5000);
     await useCloud();
-    await configure({ templates: CLOUD_TEMPLATES.filter(({ id }) => id === 'reminder') });
     await makeToken();
     await scene.book(1, startWallMs);
-    const id = await scene.start(REMINDER);
+    const [id, draft] = [await scene.start(REMINDER), await scene.create(REMINDER)];
     await scene.until(id, { delivered: 1 });
+    // Release 1.3 has started campaigns with these templates.
+    await configure({ templates: CLOUD_TEMPLATES.filter(({ id }) => id === 'reminder') });
+    await assertRejects(scene.create(REMINDER), /templateId/);
+    await assertRejects(scene.control(draft, 'start'), /templateId/);
+    assert.is((await scene.read(id)).obstacle, 'noCorrection');
+    await scene.control(id, 'pause');
+    await scene.control(id, 'resume');
+    await scene.book(2, startWallMs);
     await scene.book(1, startWallMs + HOUR_MS);
     await scene.catchUp();
-    await scene.until(id, { delivered: 2 });
-    assert.match(cloud.smsReceived()[1]?.text ?? '', '10:00的门诊');
-    await scene.book(1, startWallMs + HOUR_MS, 'cancelled');
-    await scene.catchUp();
     await scene.until(id, { delivered: 2, 'failed invalidMessage': 1 });
-    assert.is((await store.query(['SELECT 1 FROM tickets'], 'weak', 5000)).length, 1);
+    await untilTickets(1);
+    await scene.book(2, startWallMs, 'cancelled');
+    await scene.catchUp();
+    await scene.until(id, { delivered: 2, 'failed invalidMessage': 2 });
+    await untilTickets(2);
+    assert.is(cloud.smsReceived().length, 2);
   });
 
   it('holds a running campaign whose template asks for a reply, with an alarm, until replies can arrive', async (t) => {

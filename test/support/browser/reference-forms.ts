@@ -14,6 +14,7 @@ type Approve = () => Promise<unknown>;
 
 const TEMPLATES = [
   'reminder',
+  'correction',
   'confirmed',
   'cancelled',
   'appointment-change',

@@ -82,14 +82,14 @@ export class CampaignScene {
     await Promise.all(this.#nodes.map((node) => node.tick()));
   }
 
-  /** Lets two minutes pass, and resolves when every campaign has read the changes of the index. */
-  async catchUp(): Promise<void> {
+  /** Lets some time pass, and resolves when every campaign has read the changes of the index. */
+  async catchUp(ms = 120_000): Promise<void> {
     const features = this.#nodes.flatMap((node) => node.features);
     const finishRounds = () =>
       Promise.all(features.filter((one) => one instanceof CampaignsFeature).map((one) => one.settle()));
     // A round that spans the jump of the clock would take the campaigns out of order.
     await finishRounds();
-    this.skip(120_000);
+    this.skip(ms);
     await this.tick();
     await finishRounds();
   }
@@ -97,6 +97,10 @@ export class CampaignScene {
   /** Catches up, and resolves when every SMS that is due has gone out. */
   async settle(): Promise<void> {
     await this.catchUp();
+    await this.untilSmsAreOut();
+  }
+
+  async untilSmsAreOut(): Promise<void> {
     const pending = `SELECT 1 FROM campaign_recipients
       WHERE news IS NOT NULL OR (channel = 'sms' AND (state = 'queued' OR (state = 'waiting' AND due_wall_ms <= ?)))`;
     await this.untilTrue(

@@ -7,15 +7,15 @@ import { offsetMsOf, validMsOf } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
 import { findCurrent } from './current-recipient.js';
 import { outreachOf } from './model/settings.js';
-import { openPatientTicket } from './patient-tickets.js';
-import { planReminders } from './plan-reminders.js';
+import { openPatientTicket, settleTasks } from './patient-tickets.js';
+import { applyBrake, IS_NOTICE, planMessages, planReminders, type Message } from './plan-reminders.js';
 import { planWithdrawal, type Recipient } from './recipient-store.js';
 
 interface Enrolment {
   readonly toWallMs: number;
   readonly wallMs: number;
   readonly scopeVersion: number;
-  /** The patients whose reminder was on its way. Only its outcome shows whether it needs a correction. */
+  /** See `Plan`. */
   readonly undecidedRefs: readonly string[];
 }
 
@@ -29,7 +29,10 @@ const REFS_AT_ONCE = 1000;
 /** After a restart, a patient who was told of a move to a later day is found for this long. */
 const MOVED_MS = 14 * DAY_MS;
 const TOLD = `SELECT patient_ref FROM campaign_recipients
-  WHERE +campaign_id = ? AND (+expires_wall_ms > ? OR id GLOB '*.c[0-9]*')`;
+  WHERE +campaign_id = ? AND (+expires_wall_ms > ? OR ${IS_NOTICE})`;
+/** A notice that has been released or has failed may need a task. One that was overtaken must not be planned again for that alone. */
+const WITH_CHANGED_NOTICES = `SELECT patient_ref FROM campaign_recipients
+  WHERE changed_wall_ms >= ? AND +campaign_id = ? AND ${IS_NOTICE} AND IFNULL(result, '') NOT IN ('appointmentChanged', 'deceased')`;
 const PENDING_OF_PATIENTS = `+state IN ('waiting', 'queued') AND patient_ref IN ${LISTED}`;
 /** The list finishes again once its corrections are out. */
 const REOPEN_LIST =
@@ -41,9 +44,6 @@ const REOPEN_LIST =
 const HOLD_UNTIL_MERGED = `UPDATE campaign_recipients SET state = 'unknown', result = 'held', revision = revision + 1
   WHERE EXISTS (SELECT 1 FROM site_merges m WHERE m.state = 'pending' AND NOT is_released)
     AND state = 'waiting' AND campaign_id = ?`;
-
-/** Selects the SMS that correct a reminder. `keyOf` marks them in the ID, because the content is encrypted. */
-export const IS_CORRECTION_SMS = "id GLOB '*.c[0-9]*.sms'";
 
 export class AppointmentReminders {
   readonly #parts: CampaignParts;
@@ -89,13 +89,26 @@ export class AppointmentReminders {
     const told = isBefore ? await this.#listTold(campaign, known?.wallMs) : [];
     const refs = [...new Set([...due, ...told, ...(known?.undecidedRefs ?? [])])];
     const undecidedRefs: string[] = [];
+    const notices: Message[] = [];
+    const add = async (messages: readonly Message[]): Promise<void> => {
+      if (messages.length > 0)
+        await store.write([
+          [REOPEN_LIST, id],
+          ...planMessages(this.#parts, round, messages),
+          [HOLD_UNTIL_MERGED, id],
+        ]);
+    };
     for (const batch of batchesOf(refs, PATIENTS_AT_ONCE)) {
       if (!isWorking()) return;
-      const planned = await planReminders(this.#parts, round, batch);
-      undecidedRefs.push(...planned.undecidedRefs);
-      if (planned.statements.length > 0)
-        await store.write([[REOPEN_LIST, id], ...planned.statements, [HOLD_UNTIL_MERGED, id]]);
+      const plan = await planReminders(this.#parts, round, batch);
+      undecidedRefs.push(...plan.undecidedRefs);
+      notices.push(...plan.messages.filter(({ content }) => content.corrects !== undefined));
+      await add(plan.messages.filter(({ content }) => content.corrects === undefined));
+      await settleTasks(this.#parts, settings, plan);
     }
+    // No notice is stored before all are counted, or the first hundred of a mass change would go out.
+    for (const batch of batchesOf(await applyBrake(this.#parts, round, notices), PATIENTS_AT_ONCE))
+      await add(batch);
     // Nothing was added if the campaign has been paused meanwhile.
     const { changedWallMs } = await this.#parts.campaigns.get(id);
     if (changedWallMs === campaign.changedWallMs)
@@ -153,11 +166,13 @@ export class AppointmentReminders {
           afterWallMs - offsetMsOf(settings) - MOVED_MS,
         ]),
       );
-    else
+    else {
+      rows.push(await store.read([WITH_CHANGED_NOTICES, sinceWallMs, id]));
       for (const refs of batchesOf(await his.listWithChangedAppointments(sinceWallMs), REFS_AT_ONCE))
         rows.push(
           await store.read([`${TOLD} AND patient_ref IN ${LISTED}`, id, afterWallMs, JSON.stringify(refs)]),
         );
+    }
     const booked = settings.kind === 'list' ? [] : await his.listWithBookings(sinceWallMs);
     return [...rows.flat().flatMap((row) => row.patient_ref ?? []), ...booked];
   }

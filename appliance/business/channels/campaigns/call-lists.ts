@@ -108,7 +108,7 @@ export async function finishTask(
   const bar =
     result === undefined ? (await checkRecipients(parts, [recipient])).bars.get(recipient.id) : undefined;
   const decide = (): Recipient => {
-    if (bar !== undefined) return { ...recipient, state: 'cancelled', result: bar };
+    if (bar !== undefined && bar !== 'unconfirmed') return { ...recipient, state: 'cancelled', result: bar };
     // A returned recipient goes to the end of the list.
     if (result === undefined)
       return { ...recipient, state: 'waiting', result: null, agent: null, dueWallMs: nowWallMs() };

@@ -1,28 +1,28 @@
 /** Hands due recipients to the SMS outbox and the dialer, and records what became of them. */
-import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
+import { MINUTE_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import { LISTED } from '#cluster/store/store.js';
 import { admitContacts } from '../contact-limit/contact-limit.js';
-import type { SmsDraft } from '../sms/model/sms-draft.js';
-import { IS_CORRECTION_SMS, writeAnswer } from './appointment-reminders.js';
+import { writeAnswer } from './appointment-reminders.js';
 import { findSpeech, planSmsFor, sampleSms, withTextsFor } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
 import { decideOutcome, findCountedContact, untilHolidayMs, untilQuietMs } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
 import { escalate } from './clinic/clinic-rules.js';
 import { checkRecipients } from './contact-check.js';
-import { openPatientTicket } from './patient-tickets.js';
-import type { Content, Recipient } from './recipient-store.js';
+import { JOURNEY_MS } from './notice-rules.js';
+import { IS_NOTICE } from './plan-reminders.js';
+import type { Recipient } from './recipient-store.js';
 
 /** The most entries that a campaign has in an outbox. They last from one run to the next at the highest usual rate. */
 const WINDOWS = { sms: 1000, call: 100 };
 const BATCH = 250;
 const NEWS_AT_ONCE = 1000;
-/** A patient may set off this long before an appointment. */
-const JOURNEY_MS = 3 * HOUR_MS;
+/** How often a message about an unconfirmed appointment is checked again. */
+const UNCONFIRMED_MS = MINUTE_MS;
 const URGENT_CORRECTIONS = `state = 'waiting' AND campaign_id = ? AND channel = 'sms' AND due_wall_ms <= ?
-  AND +expires_wall_ms <= ? AND ${IS_CORRECTION_SMS} LIMIT ${String(BATCH)}`;
+  AND +expires_wall_ms <= ? AND ${IS_NOTICE} LIMIT ${String(BATCH)}`;
 
 /** Processes the new states of messages and calls. @returns Whether there were any. */
 export async function settleNews(parts: CampaignParts): Promise<boolean> {
@@ -146,6 +146,8 @@ export async function screen(
     const result = bars.get(recipient.id);
     if (result === 'doNotContact' && settings.kind === 'clinic')
       closed.push(escalate(recipient, result, nowWallMs()));
+    else if (result === 'unconfirmed')
+      closed.push({ ...recipient, state: 'waiting', result, dueWallMs: nowWallMs() + UNCONFIRMED_MS });
     else if (result !== undefined) closed.push({ ...recipient, state: 'cancelled', result });
     else if ((recipient.expiresWallMs ?? endsWallMs ?? Infinity) > nowWallMs()) passed.push(recipient);
     else closed.push({ ...recipient, state: 'failed', result: 'expired' });
@@ -193,8 +195,6 @@ async function handOver(
     if (!isDisabled && (await hasMessage(parts, settings, recipient))) valid.push(recipient);
     else if (isNotice) invalid.push(escalate(recipient, 'undelivered', nowWallMs()));
     else invalid.push({ ...recipient, state: 'failed', result: 'invalidMessage' });
-  for (const one of invalid)
-    if (one.content.corrects !== undefined) await openPatientTicket(parts, 'notTold', one);
   await recipients.save(invalid);
   if (valid.length === 0) return true;
 
@@ -218,7 +218,7 @@ async function handOver(
   if (channel === 'sms') {
     const messages = keyed.map(({ id, key, contact, ...content }) => ({
       key,
-      ...draftFor(parts, settings, content),
+      ...planSmsFor(settings, content, sms.templates),
       ...(!['broadcast', 'followUp'].includes(settings.kind) && { about: id }),
       ...(contact && { contact }),
     }));
@@ -237,13 +237,6 @@ async function handOver(
   return true;
 }
 
-/** If the provider has approved only the reminder's wording, a correction is the reminder with the new values. */
-function draftFor({ sms }: CampaignParts, settings: CampaignSettings, content: Content): SmsDraft {
-  const plan = (one: Content): SmsDraft => planSmsFor(settings, one, (id) => sms.getTemplate(id));
-  const [{ corrects, ...plain }, draft] = [content, plan(content)];
-  return corrects !== undefined && sms.findObstacle(draft) === 'noTemplate' ? plan(plain) : draft;
-}
-
 async function hasMessage(
   parts: CampaignParts,
   settings: CampaignSettings,
@@ -252,7 +245,7 @@ async function hasMessage(
   const texts = withTextsFor(settings, content);
   if (channel !== 'sms') return findSpeech(texts, content.values) !== undefined;
   try {
-    await parts.sms.preview(draftFor(parts, settings, content));
+    await parts.sms.preview(planSmsFor(settings, content, parts.sms.templates));
     return true;
   } catch (error) {
     if (isOperatingError(error, 'SMS_INVALID')) return false;

@@ -3,7 +3,7 @@ import { plainText } from '#cluster/base/written-text.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Appointment, Patient } from '#cluster/contracts/patient.js';
 import type { CampaignVariable } from '#cluster/schema/campaign-states.js';
-import { fillVariables } from '#cluster/rules/sms/model/sms-text.js';
+import { fillVariables, listVariables } from '#cluster/rules/sms/model/sms-text.js';
 import type { SpeechSegment, ValueSegment } from '#cluster/rules/speech/model/speech-segment.js';
 import { valueWords } from '#cluster/rules/speech/model/value-words.js';
 import { visitTimeOf, wordQueueNumber } from '#cluster/rules/appointments/model/visit-time.js';
@@ -19,6 +19,8 @@ import type { Content } from './recipient-store.js';
 
 /** `date` is `YYYY-MM-DD`, and `time` and `endTime` are `HH:MM`. Only a period has an end. */
 export type Values = Readonly<Partial<Record<CampaignVariable | 'endTime' | 'queueNumber', string>>>;
+
+type Templates = readonly { readonly id: string; readonly text: string }[];
 
 const KEYS_PROMPT = '确认请按1，取消请按2。';
 /** Anyone may hold the phone, so it names neither the patient nor the clinic. */
@@ -101,20 +103,22 @@ export function writeText(template: string | undefined = '', values: Values = {}
   return fillVariables(numbered, written(values));
 }
 
+/** Returns the words that make a text read as a correction. They are empty for any other message. */
+function prefixOf(text: string, { corrects, values }: Content): string {
+  if (corrects === undefined) return '';
+  const hidesMove = (['date', 'time'] as const).some(
+    (name) => corrects[name] !== values[name] && !text.includes(`{${name}}`),
+  );
+  return hidesMove ? MOVE_PREFIX : CORRECTION_PREFIX;
+}
+
 /** Returns the settings with the texts that one recipient gets. */
-export function withTextsFor(
-  settings: CampaignSettings,
-  { corrects, isCancellation, values }: Content,
-): CampaignSettings {
+export function withTextsFor(settings: CampaignSettings, content: Content): CampaignSettings {
+  const { corrects, isCancellation } = content;
   if (isCancellation) return { ...settings, callText: CANCELLED_TEXT.replace(' ', ''), asksAnswer: false };
   if (corrects === undefined) return settings;
   const { smsText, callText } = settings;
-  const correct = (text: string): string => {
-    const hidesMove = (['date', 'time'] as const).some(
-      (name) => corrects[name] !== values[name] && !text.includes(`{${name}}`),
-    );
-    return (hidesMove ? MOVE_PREFIX : CORRECTION_PREFIX) + text;
-  };
+  const correct = (text: string): string => prefixOf(text, content) + text;
   return {
     ...settings,
     ...present({
@@ -137,20 +141,39 @@ export function planSms(settings: CampaignSettings, number: string, values: Valu
   return draftSms(number, { ...written(values), text }, settings.templateId);
 }
 
-/** @param getTemplate Returns the text of a template, which is empty if it does not exist. */
-export function planSmsFor(
-  settings: CampaignSettings,
-  content: Content,
-  getTemplate: (id: string | undefined) => string,
-): SmsDraft {
+/**
+ * Nothing can be added to an approved template. Its correction is therefore the template that has the same wording after the
+ * prefix, or else that wording as free text, which a provider may refuse.
+ */
+export function planSmsFor(settings: CampaignSettings, content: Content, templates: Templates): SmsDraft {
   const { number, values, isCancellation } = content;
+  const find = (wanted: string | undefined) => templates.find(({ id }) => id === wanted);
   if (isCancellation) {
     const all = { ...written(values), change: '已取消', text: writeText(CANCELLED_TEXT, values) };
-    return draftSms(number, all, getTemplate(CHANGE_TEMPLATE) === '' ? undefined : CHANGE_TEMPLATE);
+    return draftSms(number, all, find(CHANGE_TEMPLATE)?.id);
   }
   const { templateId } = settings;
+  const wording = find(templateId)?.text ?? '{text}';
   const text = writeText(smsTemplateOf(withTextsFor(settings, content)), values);
-  return draftSms(number, { ...listStandIns(getTemplate(templateId)), ...written(values), text }, templateId);
+  const all = { ...listStandIns(wording), ...written(values), text };
+  const prefix = wording.includes('{text}') ? '' : prefixOf(wording, content);
+  if (prefix === '') return draftSms(number, all, templateId);
+  const twin = templates.find((one) => one.text === prefix + wording);
+  return twin === undefined
+    ? draftSms(number, { text: fillVariables(prefix + wording, all) })
+    : draftSms(number, all, twin.id);
+}
+
+/** Returns an example of each wording that the campaign's corrections can have: for a move, and for another place or doctor. */
+export function sampleCorrections(settings: CampaignSettings, templates: Templates): readonly SmsDraft[] {
+  const values = sampleValues(settings);
+  const wording = templates.find(({ id }) => id === settings.templateId)?.text ?? '';
+  const hasDirections = listVariables(`${settings.smsText ?? ''} ${wording}`).some((name) =>
+    ['department', 'doctor', 'location'].includes(name),
+  );
+  return [{}, ...(hasDirections ? [values] : [])].map((corrects) =>
+    planSmsFor(settings, { number: SAMPLE_NUMBER, values, corrects }, templates),
+  );
 }
 
 export function sampleSms(settings: CampaignSettings): SmsDraft {

@@ -213,7 +213,12 @@ export function decideOutcome(
     case 'expired':
     case 'cancelled':
       // Nothing was sent. Any other cancellation by the contact check, or by a user of the SMS page, is final.
-      if (news === 'expired' || problem === WITHDRAWN || problem === 'contactLimit')
+      if (
+        news === 'expired' ||
+        problem === WITHDRAWN ||
+        problem === 'contactLimit' ||
+        problem === 'unconfirmed'
+      )
         return { ...recipient, attempts, state: 'waiting' };
       return {
         ...recipient,

@@ -1,7 +1,7 @@
 /** The table of campaigns, and the counts of their recipients. */
 import { nowOf } from '#cluster/base/clock.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
-import type { CampaignSettings, CancelledSession } from '#cluster/contracts/campaigns.js';
+import type { CampaignSettings, CancelledSession, StoppedSession } from '#cluster/contracts/campaigns.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import { isProven, prove } from '#cluster/store/proofs.js';
@@ -75,6 +75,14 @@ export class CampaignStore {
     return this.#list(`WHERE ${IS_WATCHED_LIST}`, nowOf(this.#context.clock));
   }
 
+  /** Returns the drafts of clinic cancellations, which ask the staff about a session that is still ahead. */
+  listProposed(): Promise<readonly StoredCampaign[]> {
+    return this.#list(
+      "WHERE state = 'draft' AND kind = 'clinic' AND ends_wall_ms > ?",
+      nowOf(this.#context.clock),
+    );
+  }
+
   listRecent(): Promise<readonly StoredCampaign[]> {
     return this.#list("ORDER BY state IN ('stopped', 'finished'), created_wall_ms DESC LIMIT 200");
   }
@@ -142,6 +150,22 @@ export class CampaignStore {
       JSON.stringify(besideIds),
       this.#prove(id, settings),
     ];
+  }
+
+  planAddProposed(id: string, settings: CampaignSettings, endsWallMs: number): Statement {
+    const sql = `INSERT INTO campaigns (id, kind, state, settings, created_by, created_wall_ms, changed_wall_ms, ends_wall_ms, proof)
+      VALUES (?, 'clinic', 'draft', ?, '', ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
+    const now = nowOf(this.#context.clock);
+    return [sql, id, JSON.stringify(settings), now, now, endsWallMs, this.#prove(id, settings)];
+  }
+
+  /** Closes the draft that has asked about a session, once a cancellation of exactly that session exists. */
+  planCloseProposed(cancellationId: string, session: StoppedSession): Statement {
+    const sql = `UPDATE campaigns SET state = 'stopped', changed_wall_ms = ? WHERE state = 'draft' AND kind = 'clinic'
+      AND settings -> 'stopped' = json(?) AND EXISTS (SELECT 1 FROM campaigns c WHERE c.id = ?)`;
+    const { day, part, departmentCode, doctor, doctorId } = session;
+    const json = JSON.stringify({ day, part, departmentCode, doctor, doctorId });
+    return [sql, nowOf(this.#context.clock), json, cancellationId];
   }
 
   /** Records the progress of a preparation, unless another node has got further. */

@@ -77,6 +77,7 @@ async function check(parts: CampaignParts, subjects: readonly Subject[]): Promis
     known.set(recipient.campaignId, settings);
     const current = await findCurrent(parts, recipient, settings, sessions);
     if (current === undefined) bars.set(id, 'appointmentChanged');
+    else if (current === 'unconfirmed') bars.set(id, current);
     else if (!isSameMessage(current, recipient)) revised.set(id, current);
   }
   const [optedOut, areDeceased] = await Promise.all([

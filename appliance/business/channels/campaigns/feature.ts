@@ -23,11 +23,12 @@ import { smsHints } from '../sms/model/hints.js';
 import { AppointmentReminders } from './appointment-reminders.js';
 import { dialTask, finishTask, listCallLists, takeTask } from './call-lists.js';
 import { dispatch, isSmsBlocked, settleNews } from './campaign-dispatcher.js';
-import { findSpeech, sampleSms, sampleValues } from './campaign-messages.js';
+import { findSpeech, sampleCorrections, sampleSms, sampleValues } from './campaign-messages.js';
 import type { CampaignParts, CampaignServices } from './campaign-parts.js';
 import { checkSettings, findPatientNumber, invalid } from './campaign-rules.js';
 import { CampaignStore, IS_WATCHED_LIST } from './campaign-store.js';
 import { ClinicCancellations } from './clinic/clinic-cancellations.js';
+import { StoppedSessions } from './clinic/stopped-sessions.js';
 import { checkOutbox } from './contact-check.js';
 import { keepHouse } from './housekeeping.js';
 import { applyEdit } from './model/settings.js';
@@ -49,8 +50,12 @@ const SELECTION_STALLED_MS = 15_000;
 const IMPORT_BATCH = 1000;
 const SURVEY = `SELECT EXISTS (SELECT 1 FROM campaigns) AS is_used,
   EXISTS (SELECT 1 FROM campaigns WHERE ${IS_WATCHED_LIST}) AS has_lists,
+  (SELECT group_concat(settings ->> 'name', ', ') FROM campaigns WHERE state IN ('running', 'paused') AND id IN
+    (SELECT campaign_id FROM campaign_counts WHERE state = 'cancelled' AND result = '' AND count > 0)) AS withheld /* string | null */,
   EXISTS (SELECT 1 FROM campaigns WHERE state IN ('preparing', 'running', 'paused'))
     OR EXISTS (SELECT 1 FROM campaign_recipients WHERE news IS NOT NULL) AS is_active`;
+
+const noCorrection = (): Error => invalid('templateId', campaignHints.noCorrection.en);
 
 export class CampaignsFeature implements Feature {
   readonly check: SendCheck = (entries) => checkOutbox(this.#parts, entries);
@@ -59,6 +64,7 @@ export class CampaignsFeature implements Feature {
   readonly #parts: CampaignParts;
   readonly #clinics: ClinicCancellations;
   readonly #reminders: AppointmentReminders;
+  readonly #stoppedSessions: StoppedSessions;
   readonly #sender: JobRunner;
   /** Separate from the sender, because reading the patient index can take minutes. */
   readonly #selector: JobRunner;
@@ -66,6 +72,8 @@ export class CampaignsFeature implements Feature {
   readonly #created = new Set<string>();
   /** The names of the running campaigns whose SMS the connection cannot carry. */
   #blocked: readonly string[] = [];
+  /** The names of the campaigns whose notices wait for a person. */
+  #withheld = '';
   #isStopped = false;
 
   constructor(context: FeatureContext, services: CampaignServices) {
@@ -91,6 +99,7 @@ export class CampaignsFeature implements Feature {
       this.#wake();
     });
     this.#reminders = new AppointmentReminders(parts);
+    this.#stoppedSessions = new StoppedSessions(parts);
     this.#sender = new JobRunner(context, { name: 'run-campaigns', run: () => this.#send() });
     this.#selector = new JobRunner(context, {
       name: 'select-recipients-of-campaigns',
@@ -116,6 +125,12 @@ export class CampaignsFeature implements Feature {
         run: () => this.#findWork(),
       },
       {
+        name: 'stopped-sessions',
+        scope: 'site',
+        topics: ['campaigns'],
+        run: () => this.#stoppedSessions.run(),
+      },
+      {
         name: 'reminder-answers',
         scope: 'site',
         topics: ['reminder_answers', 'his_outbox'],
@@ -126,8 +141,12 @@ export class CampaignsFeature implements Feature {
   }
 
   get alarms(): BusinessStatus['alarms'] {
-    const isDue = this.#blocked.length > 0 && this.#isWorking();
-    return isDue ? [{ code: 'campaignSmsBlocked', detail: this.#blocked.join(', ') }] : [];
+    const alarms = [
+      { code: 'campaignSmsBlocked', detail: this.#blocked.join(', ') },
+      { code: 'campaignNoticesWithheld', detail: this.#withheld },
+      { code: 'clinicSessionStopped', detail: this.#stoppedSessions.names.join(', ') },
+    ];
+    return alarms.filter(({ detail }) => detail !== '' && this.#isWorking());
   }
 
   get panel(): Handlers<CampaignsContract> {
@@ -163,6 +182,7 @@ export class CampaignsFeature implements Feature {
   /** An active campaign is checked after each pause, because it depends on the time, the HIS and both outboxes. */
   async #findWork(): Promise<number> {
     const [row] = await this.#parts.store.readReplica([SURVEY, this.#parts.nowWallMs()]);
+    this.#withheld = row?.withheld ?? '';
     const hasWork =
       row?.is_active === 1 || row?.has_lists === 1 || (row?.is_used === 1 && (await keepHouse(this.#parts)));
     if (hasWork) this.#wake();
@@ -224,6 +244,14 @@ export class CampaignsFeature implements Feature {
       throw invalid(templateId === undefined ? 'smsText' : 'templateId', smsHints.noReplies.en);
   }
 
+  #lacksCorrection(settings: CampaignSettings): boolean {
+    const { sms } = this.#parts;
+    return (
+      settings.channels.includes('sms') &&
+      sampleCorrections(settings, sms.templates).some((one) => sms.findObstacle(one) === 'noTemplate')
+    );
+  }
+
   /** @throws SMS_DISABLED, CAMPAIGN_INVALID */
   async #checkSms(settings: CampaignSettings): Promise<void> {
     try {
@@ -255,6 +283,9 @@ export class CampaignsFeature implements Feature {
     if (kind !== 'list' && !(await his.isReady())) throw businessErrors.HIS_NO_INTERFACE({ use: 'patients' });
     const { id = randomBytes(6).toString('hex') } = request;
     const contacts = kind === 'list' ? await readList(this.#parts, id, request) : [];
+    const isCorrected =
+      kind === 'appointment' || (his.hasFeed && contacts.some(({ content }) => content.link !== undefined));
+    if (isCorrected && this.#lacksCorrection(settings)) throw noCorrection();
     if (request.isDryRun === true) return id;
     await campaigns.add(id, settings, by);
     if (kind === 'broadcast') {
@@ -276,21 +307,29 @@ export class CampaignsFeature implements Feature {
     if (state === 'stopped' || state === 'finished') throw businessErrors.CAMPAIGN_WRONG_STATE({ state });
     const settings = applyEdit(before, edited);
     await this.#check(settings);
+    if (settings.kind === 'appointment' && this.#lacksCorrection(settings) && !this.#lacksCorrection(before))
+      throw noCorrection();
     // What is queued has the old text, and expires by the old quiet hours.
     await campaigns.saveSettings(id, settings, planWithdrawal('campaign_id = ?', id), changedWallMs ?? null);
   }
 
-  async #control({ id, action, approvedBy, changedWallMs }: Params<'controlCampaign'>): Promise<void> {
-    const { campaigns } = this.#parts;
+  async #control(request: Params<'controlCampaign'>): Promise<void> {
+    const { id, action, approvedBy, changedWallMs } = request;
+    const { campaigns, recipients } = this.#parts;
     const campaign = await campaigns.get(id);
+    if (action === 'start' && campaign.settings.kind === 'clinic')
+      throw invalid('kind', campaignHints.cancellationNotice.en);
     if (action === 'start' && campaign.settings.kind === 'broadcast' && approvedBy === undefined)
       throw businessErrors.CAMPAIGN_NOT_APPROVED();
     if (action === 'start') this.#checkConnection(campaign.settings);
     const isHalted = action === 'pause' || action === 'stop';
-    const obstacle = isHalted ? null : (await readObstacles(this.#parts))(campaign);
-    if (obstacle !== null)
+    const obstacle =
+      isHalted || action === 'discardWithheld' ? null : (await readObstacles(this.#parts))(campaign);
+    // A campaign that has started without such a template keeps reminding, and its corrections become tickets.
+    if (obstacle === 'noCorrection' && action === 'start') throw noCorrection();
+    if (obstacle !== null && obstacle !== 'noCorrection')
       throw invalid(obstacle === 'noAppointments' ? 'kind' : 'channels', OBSTACLE_HINTS[obstacle].en);
-    if (action === 'sendWithheld') await this.#parts.recipients.sendWithheld(id);
+    if (action === 'sendWithheld' || action === 'discardWithheld') await recipients.decideWithheld(request);
     else
       await campaigns.control(
         campaign,

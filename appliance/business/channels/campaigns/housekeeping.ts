@@ -75,7 +75,10 @@ function listRules(nowWallMs: number): readonly Rule[] {
       `state = 'preparing' AND kind <> 'broadcast' AND changed_wall_ms < ${ago(IMPORT_MS)}`,
       'stopped',
     ),
-    campaigns(`state = 'draft' AND changed_wall_ms < ${ago(DRAFT_MS)}`, 'stopped'),
+    campaigns(
+      `state = 'draft' AND IFNULL(ends_wall_ms <= ${now}, changed_wall_ms < ${ago(DRAFT_MS)})`,
+      'stopped',
+    ),
   ];
 }
 

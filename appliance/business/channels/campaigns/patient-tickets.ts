@@ -1,9 +1,14 @@
 /** The tickets for patients whose answer or notice needs a call from the staff. */
 import { sha256Of } from '#cluster/base/sha256.js';
+import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
 import { mainDepartmentOf } from '#firmware-config/derive/dispatch-settings.js';
-import { planOpenTicket } from '../../patients/tickets/open-ticket.js';
+import { planOpenTicket, type NewTicket } from '../../patients/tickets/open-ticket.js';
 import { loadSla } from '../../patients/tickets/sla.js';
+import { planEvent } from '../../patients/tickets/ticket-store.js';
 import type { CampaignParts } from './campaign-parts.js';
+import type { Plan } from './plan-reminders.js';
 import type { Recipient } from './recipient-store.js';
 
 const SUBJECTS = {
@@ -11,6 +16,10 @@ const SUBJECTS = {
   notCancelled: '患者要求取消，HIS 未确认 Cancellation not confirmed by the HIS',
   toldInError: '已通知停诊，但预约仍然有效 Told of a clinic cancellation, but the appointment stands',
   notTold: '预约已变更或取消，通知无法发出 Appointment changed or cancelled, but the message cannot be sent',
+  unconfirmed:
+    '已提醒的预约在 HIS 中无法确认，请核实 The HIS no longer confirms an appointment of which the patient was told',
+  reassigned:
+    '已提醒的预约已转给其他患者 The HIS has given an appointment of which the patient was told to another patient',
   notChosen: '患者要求取消，未指明哪个预约 Asked to cancel, without saying which appointment',
   agentsWord: '未接通的外呼结果，请坐席主管核实 A result without an answered call: supervisor to check',
 };
@@ -23,32 +32,106 @@ const CLAIMS: Readonly<Record<string, string>> = {
   doNotContact: '患者拒绝再联系 wants no further contact',
 };
 
+const UNTOUCHED = "status = 'open' AND responded_wall_ms IS NULL";
+const OPEN_DOUBTS = `SELECT ticket_id FROM tickets WHERE ticket_id GLOB 'doubt-*' AND +${UNTOUCHED}
+  AND substr(ticket_id, 1, 22) IN ${LISTED}`;
+const CLOSE = `UPDATE tickets SET status = 'closed', responded_wall_ms = ?1, resolved_wall_ms = ?1, closed_wall_ms = ?1,
+  changed_wall_ms = MAX(?1, changed_wall_ms + 1), revision = revision + 1 WHERE ticket_id = ?2 AND ${UNTOUCHED}`;
+
+type Ticket = Pick<Recipient, 'channel' | 'content'> &
+  Pick<NewTicket, 'ticketId' | 'patientRef'> & {
+    readonly reason: keyof typeof SUBJECTS;
+    readonly remark?: string | undefined;
+  };
+
+async function openTickets(
+  parts: CampaignParts,
+  settings: CampaignSettings,
+  tickets: readonly Ticket[],
+  assignee?: { readonly accountId: string; readonly departmentId: string },
+): Promise<void> {
+  const { store, dataKey, getRouting, nowWallMs } = parts;
+  const sla = await loadSla(parts);
+  const department = assignee?.departmentId ?? settings.departmentId ?? mainDepartmentOf(await getRouting());
+  const plan = ({ ticketId, reason, channel, content, patientRef, remark }: Ticket): Statement => {
+    const { name, date, time, department: clinic, doctor } = content.values;
+    // The number may belong to several patients.
+    const isKnown = reason !== 'notChosen';
+    return planOpenTicket(dataKey, sla, {
+      ticketId,
+      type: 'request',
+      priority: 'high',
+      assignee: assignee?.accountId,
+      department,
+      channel: channel === 'sms' ? 'sms' : 'call',
+      patientRef: isKnown ? patientRef : undefined,
+      phone: content.number,
+      subject: SUBJECTS[reason],
+      description: isKnown ? [name, date, time, clinic, doctor, remark].filter(Boolean).join(' ') : '',
+      createdBy: '',
+      createdWallMs: nowWallMs(),
+    });
+  };
+  await store.write(tickets.map(plan));
+}
+
 /** Opens at most one ticket for a recipient and a reason. */
 export async function openPatientTicket(
   parts: CampaignParts,
   reason: keyof typeof SUBJECTS,
   { id, campaignId, channel, patientRef, content, result, agent }: Recipient,
-  assignee?: { readonly accountId: string; readonly departmentId: string },
+  assignee?: Parameters<typeof openTickets>[3],
 ): Promise<void> {
-  const { store, dataKey, campaigns, getRouting, nowWallMs } = parts;
-  const { settings } = await campaigns.get(campaignId);
-  const { name, date, time, department, doctor } = content.values;
-  // The number may belong to several patients.
-  const isKnown = reason !== 'notChosen';
-  const claim = reason === 'agentsWord' ? [`(${agent ?? ''}: ${CLAIMS[result ?? ''] ?? ''})`] : [];
-  const ticket = planOpenTicket(dataKey, await loadSla(parts), {
+  const ticket = {
     ticketId: `reply-${sha256Of(`${reason} ${id}`).slice(0, 24)}`,
-    type: 'request',
-    priority: 'high',
-    assignee: assignee?.accountId,
-    department: assignee?.departmentId ?? settings.departmentId ?? mainDepartmentOf(await getRouting()),
-    channel: channel === 'sms' ? 'sms' : 'call',
-    patientRef: isKnown ? (patientRef ?? undefined) : undefined,
-    phone: content.number,
-    subject: SUBJECTS[reason],
-    description: isKnown ? [name, date, time, department, doctor, ...claim].filter(Boolean).join(' ') : '',
-    createdBy: '',
-    createdWallMs: nowWallMs(),
+    reason,
+    channel,
+    content,
+    patientRef: patientRef ?? undefined,
+    remark: reason === 'agentsWord' ? `(${agent ?? ''}: ${CLAIMS[result ?? ''] ?? ''})` : undefined,
+  };
+  await openTickets(parts, (await parts.campaigns.get(campaignId)).settings, [ticket], assignee);
+}
+
+/**
+ * Opens the tickets of a comparison, once for each change, whichever campaign or node finds it. When the HIS states an
+ * appointment again, its ticket is closed unless the staff have begun on it: one outage of a view can open thousands.
+ */
+export async function settleTasks(
+  parts: CampaignParts,
+  settings: CampaignSettings,
+  { tasks, stated }: Plan,
+): Promise<void> {
+  const { store, his, nowWallMs } = parts;
+  const hash = (...words: readonly unknown[]): string =>
+    sha256Of(his.keys.hash('reminder', JSON.stringify(words))).slice(0, 16);
+  const doubtOf = ({ schedule, indexed }: Plan['stated'][number]): string =>
+    `doubt-${hash(indexed.formerPatientIds?.[0] ?? schedule.patient.id, indexed.item.id)}`;
+  const tickets = tasks.flatMap((task): Ticket | [] => {
+    const { reason, told, schedule, indexed } = task;
+    const { status, startWallMs, doctor, location, doubt } = indexed.item;
+    const { number, link, sequence } = told.content;
+    if (reason === 'undecided') return [];
+    const truth = reason === 'notTold' ? [status === 'cancelled', startWallMs, doctor, location] : [];
+    return {
+      ...told,
+      reason,
+      ticketId:
+        reason === 'unconfirmed'
+          ? `${doubtOf(task)}-${Math.floor(doubt?.sinceWallMs ?? 0).toString(36)}`
+          : `told-${hash(reason, number, link, sequence, truth)}`,
+      patientRef: reason === 'reassigned' ? link && his.keys.patientRef(link.patientId) : schedule.ref,
+    };
   });
-  await store.write([ticket]);
+  if (tickets.length > 0) await openTickets(parts, settings, tickets);
+  const over =
+    stated.length === 0 ? [] : await store.read([OPEN_DOUBTS, JSON.stringify(stated.map(doubtOf))]);
+  const event = { eventId: 'stated', actor: '', kind: 'changed', detail: { status: 'closed' } } as const;
+  if (over.length > 0)
+    await store.write(
+      over.flatMap(({ ticket_id: id }): Statement[] => [
+        planEvent(parts, id, event, [UNTOUCHED]),
+        [CLOSE, nowWallMs(), id],
+      ]),
+    );
 }

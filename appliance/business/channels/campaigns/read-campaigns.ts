@@ -7,7 +7,13 @@ import { canHisSupply } from '../../patients/access/his-features.js';
 import { previewSms, readSmsObstacles } from '../sms/preview-sms.js';
 import { GRACE_MS, readDeliveryFault } from '../sms/read-delivery.js';
 import { smsSettings } from '../sms/sms-settings.js';
-import { callTemplateOf, sampleSms, sampleValues, writeText } from './campaign-messages.js';
+import {
+  callTemplateOf,
+  sampleCorrections,
+  sampleSms,
+  sampleValues,
+  writeText,
+} from './campaign-messages.js';
 import { untilHolidayMs, untilQuietMs } from './campaign-rules.js';
 import { CampaignStore } from './campaign-store.js';
 import type { Obstacle } from './model/obstacles.js';
@@ -17,15 +23,20 @@ import type { Campaign, CampaignDetail, CampaignProgress } from './schemas.js';
 
 /** Returns a function that says what the connections lack for a campaign. */
 export async function readObstacles(context: DataContext): Promise<(campaign: Campaign) => Obstacle | null> {
-  const [hasAppointments, findSmsObstacle] = await Promise.all([
+  const [hasAppointments, findSmsObstacle, sms] = await Promise.all([
     canHisSupply(context, 'reminders'),
     readSmsObstacles(context),
+    smsSettings.read(context),
   ]);
   return ({ state, settings }) => {
     // The notice of a clinic cancellation moves on to a call.
     if (state === 'stopped' || state === 'finished' || settings.kind === 'clinic') return null;
     if (followsHis(settings) && !hasAppointments) return 'noAppointments';
-    return settings.channels.includes('sms') ? findSmsObstacle(sampleSms(settings)) : null;
+    if (!settings.channels.includes('sms')) return null;
+    const corrections =
+      settings.kind === 'appointment' ? sampleCorrections(settings, sms.settings.templates) : [];
+    const lacksCorrection = corrections.some((one) => findSmsObstacle(one) === 'noTemplate');
+    return findSmsObstacle(sampleSms(settings)) ?? (lacksCorrection ? 'noCorrection' : null);
   };
 }
 

@@ -8,12 +8,18 @@ import type { ParamsOf } from '#cluster/base/contract.js';
 import type { OutboundState } from '#cluster/contracts/dialer.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
-import type { CampaignChannel, RecipientResult, RecipientState } from '#cluster/schema/campaign-states.js';
+import type {
+  CampaignChannel,
+  RecipientResult,
+  RecipientState,
+  WithholdingReason,
+} from '#cluster/schema/campaign-states.js';
 import type { SmsState } from '#cluster/schema/sms-states.js';
 import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
 import type { DataContext } from '../../base/context.js';
 import { WITHDRAWN } from '../../base/send-check.js';
 import type { AppointmentLink } from '../../patients/access/schemas.js';
+import { businessErrors } from '../../errors.js';
 import type { Values } from './campaign-messages.js';
 
 declare module '#cluster/store/table-rows.js' {
@@ -43,6 +49,10 @@ export interface Content {
   readonly isCancellation?: true;
   /** The directions that a correction names. Another campaign does not repeat them. */
   readonly named?: readonly string[];
+  /** When a correction was planned. The brake counts the recent ones. */
+  readonly plannedWallMs?: number;
+  /** Why a correction was added as withheld. It stays after the release. */
+  readonly withheldFor?: WithholdingReason;
 }
 
 /** One patient, who becomes a recipient for each channel. */
@@ -56,7 +66,6 @@ export interface Contact {
   /** For a recipient that changes its channel. Its ID keeps the channel that it was added for. */
   readonly firstChannel?: CampaignChannel;
   readonly isDeceased?: boolean;
-  readonly isWithheld?: boolean;
 }
 
 export interface Recipient {
@@ -160,6 +169,24 @@ function findObstacle(number: string, channel: CampaignChannel): RecipientResult
   return channel === 'sms' && !isMobileNumber(number) ? 'notMobile' : undefined;
 }
 
+function describeNotice({
+  values,
+  corrects,
+  isCancellation,
+  withheldFor,
+}: Content): RecipientEntry['notice'] {
+  if (corrects === undefined) return null;
+  const names = (
+    ['date', 'time', 'endTime', 'queueNumber', 'department', 'doctor', 'location'] as const
+  ).filter((name) => (isCancellation ? name === 'date' || name === 'time' : corrects[name] !== values[name]));
+  const write = (one: Values): string => names.flatMap((name) => one[name] ?? []).join(' ');
+  return {
+    before: write(corrects),
+    after: isCancellation ? null : write(values),
+    withheldFor: withheldFor ?? null,
+  };
+}
+
 const idOf = ({ key }: Contact, channel: string | undefined): string => `${key}.${channel ?? ''}`;
 
 export class RecipientStore {
@@ -206,9 +233,11 @@ export class RecipientStore {
       const { content, patientRef, dueWallMs: due, expiresWallMs: expires } = contact;
       const { hash, sealed } = this.#encrypt(content);
       return channels.map((listed) => {
-        const { firstChannel: channel = listed, isDeceased = false, isWithheld = false } = contact;
+        const { firstChannel: channel = listed, isDeceased = false } = contact;
+        const isWithheld = content.withheldFor !== undefined;
         const result = isDeceased ? 'deceased' : findObstacle(content.number, channel);
-        const state = isDeceased || isWithheld ? 'cancelled' : result === undefined ? 'waiting' : 'failed';
+        const open = isWithheld ? 'cancelled' : 'waiting';
+        const state = isDeceased ? 'cancelled' : result === undefined ? open : 'failed';
         return { id: idOf(contact, listed), channel, state, result, hash, patientRef, due, expires, sealed };
       });
     });
@@ -216,10 +245,10 @@ export class RecipientStore {
   }
 
   /** Returns the contacts that `planAdd` would add. */
-  async filterNew(
+  async filterNew<Given extends Contact>(
     channels: readonly CampaignChannel[],
-    contacts: readonly Contact[],
-  ): Promise<readonly Contact[]> {
+    contacts: readonly Given[],
+  ): Promise<readonly Given[]> {
     const ids = contacts.flatMap((contact) => channels.map((channel) => idOf(contact, channel)));
     const sql = `SELECT id FROM campaign_recipients WHERE id IN ${LISTED} AND (${IS_REVIVABLE}) IS NOT TRUE`;
     const known = new Set((await this.#context.store.read([sql, JSON.stringify(ids)])).map(({ id }) => id));
@@ -245,10 +274,21 @@ export class RecipientStore {
     await this.#context.store.write([[SAVE, nowOf(this.#context.clock), JSON.stringify(recipients, fields)]]);
   }
 
-  sendWithheld(campaignId: string): Promise<void> {
-    const sql = `UPDATE campaign_recipients SET state = 'waiting', revision = revision + 1, changed_wall_ms = ?
-      WHERE ${IS_WITHHELD} AND campaign_id = ?`;
-    return this.#context.store.write([[sql, nowOf(this.#context.clock), campaignId]]);
+  /**
+   * Sends or discards withheld notices.
+   * @throws CAMPAIGN_MORE_WITHHELD
+   */
+  async decideWithheld(request: ParamsOf<CampaignsContract['controlCampaign']>): Promise<void> {
+    const { store, clock } = this.#context;
+    const { id, action, position = null, count = Infinity } = request;
+    const chosen = `SELECT id, revision FROM campaign_recipients
+      WHERE ${IS_WITHHELD} AND campaign_id = ? AND rowid = IFNULL(?, rowid)`;
+    const rows = await store.read([chosen, id, position]);
+    if (rows.length > count) throw businessErrors.CAMPAIGN_MORE_WITHHELD();
+    const sql = `UPDATE campaign_recipients SET state = ?, result = ?, revision = revision + 1, changed_wall_ms = ?
+      FROM json_each(?) given WHERE ${IS_UNCHANGED}`;
+    const outcome = action === 'sendWithheld' ? ['waiting', null] : ['cancelled', 'discarded'];
+    await store.write([[sql, ...outcome, nowOf(clock), JSON.stringify(rows)]]);
   }
 
   /** Like `save`, and stores their content too. */
@@ -327,6 +367,7 @@ export class RecipientStore {
         name,
         appointmentWallMs,
         ...(filter.withCells === true && { cells: Object.values(cells).join(' · ') }),
+        notice: describeNotice(content),
       };
     });
   }

@@ -78,7 +78,7 @@ function listNamed(
 }
 
 /** Returns the last moment at which a patient who follows the message may arrive. */
-function expectedUntil({ link, values: { time = '', endTime = time } }: Content): number {
+export function expectedUntil({ link, values: { time = '', endTime = time } }: Content): number {
   const minutesOf = (text: string): number => Number(text.slice(0, 2)) * 60 + Number(text.slice(3));
   return (link?.startWallMs ?? 0) + Math.max(0, minutesOf(endTime) - minutesOf(time)) * MINUTE_MS;
 }
@@ -104,8 +104,16 @@ export function needsCorrection(
   );
 }
 
-const isPending = ({ state, result }: Recipient): boolean =>
-  state === 'waiting' || state === 'queued' || result === 'held' || result === 'withheld';
+/** A discarded notice stands in for its change like a withheld one, so that the change is not planned again. */
+export const isWithPerson = ({ result }: Recipient): boolean =>
+  result === 'withheld' || result === 'discarded';
+
+export const isPending = (one: Recipient): boolean =>
+  one.state === 'waiting' || one.state === 'queued' || one.result === 'held' || isWithPerson(one);
+
+/** Only the outcome of such a message shows what the patient knows. If it is out of date and can be withdrawn, it will be. */
+const isOnItsWay = ({ state, channel, result }: Recipient): boolean =>
+  state === 'queued' && (channel !== 'agent' || result === 'dialled');
 
 /** A correction that has failed counts too, or it would be made again and again. */
 function mayHaveBeenTold(recipient: Recipient): boolean {
@@ -126,7 +134,7 @@ function findLastTold(
 }
 
 /** Until a reminder has gone out, the campaigns that will send one answer for the confirmation of the booking. */
-function findBooking(
+export function findBooking(
   appointment: Appointment,
   { recipients, booking }: History,
   { settings, scope }: ReminderRound,
@@ -156,7 +164,7 @@ export function decideCancellation(
   const last =
     CAMPAIGN_CHANNELS.flatMap((channel) => findLastTold(history, campaignId, channel) ?? []).at(0) ??
     findBooking(appointment, history, round);
-  if (isKnown || last === undefined) return undefined;
+  if (isKnown || last === undefined || history.recipients.some(isOnItsWay)) return undefined;
   // Another campaign may have told the patient a newer time.
   const { content: latest } = findLaterCorrection(history, last, campaignId, mayHaveBeenTold) ?? last;
   const [{ number, values, link }, expiresWallMs] = [latest, expiryOf(latest, nowWallMs)];
@@ -241,21 +249,30 @@ export function decideReminder(
 ): Reminder | undefined {
   const { campaignId, settings, scope, nowWallMs, endWallMs } = round;
   const { startWallMs } = appointment;
-  // A pending reminder takes its values from the record when it goes out.
-  const pending = history.recipients
-    .filter((one) => one.campaignId === campaignId && one.channel === channel && isPending(one))
+  const own = history.recipients.filter((one) => one.campaignId === campaignId && one.channel === channel);
+  if (own.some(isOnItsWay)) return undefined;
+  // A pending message takes its values from the record when it goes out.
+  const pending = own
+    .filter(isPending)
     .filter(
       ({ content, state }) =>
         content.link?.startWallMs === startWallMs && !(content.isCancellation && state === 'waiting'),
     );
-  if (pending.some(({ result, content }) => result !== 'withheld' || !content.isEarly)) return undefined;
+  // A reminder that waits for its time is no substitute for a correction.
+  const notices = pending.filter(
+    ({ content, state }) => content.corrects !== undefined || state !== 'waiting',
+  );
+  if (notices.some((one) => !isWithPerson(one) || !one.content.isEarly)) return undefined;
   const isBefore = settings.kind !== 'followUp';
   const dueWallMs = isBefore
     ? startWallMs - offsetMsOf(settings)
     : lastArrivalOf(appointment) + offsetMsOf(settings);
   const expiresWallMs = isBefore ? startWallMs : dueWallMs + validMsOf(settings);
   const usual = (content: Content): Reminder | undefined =>
-    startWallMs < endWallMs && expiresWallMs > nowWallMs && isInClinics(appointment, settings, scope)
+    pending.length === notices.length &&
+    startWallMs < endWallMs &&
+    expiresWallMs > nowWallMs &&
+    isInClinics(appointment, settings, scope)
       ? { content, dueWallMs, expiresWallMs }
       : undefined;
   const reminded = findLastTold(history, campaignId, channel);
@@ -263,7 +280,7 @@ export function decideReminder(
   if (last?.channel !== channel || !isBefore) return usual(current);
   const { link, sequence = 0, isEarly = false } = last.content;
   const next = reminded === undefined ? current : { ...current, sequence: sequence + 1 };
-  const content = pending.length > 0 ? 'made' : decideCorrection(last, current, history, round);
+  const content = notices.length > 0 ? 'made' : decideCorrection(last, current, history, round);
   if (content === undefined)
     return reminded === undefined || isEarly || link?.startWallMs !== startWallMs ? usual(next) : undefined;
   if (content === 'made') return dueWallMs > nowWallMs ? usual(next) : undefined;

@@ -227,13 +227,14 @@ export async function controlCampaign(
   context: ServiceContext,
   actor: Actor,
   campaign: CampaignDetail,
-  action: ParamsOf<CampaignsContract['controlCampaign']>['action'],
+  request: Pick<ParamsOf<CampaignsContract['controlCampaign']>, 'action' | 'position' | 'count'>,
   withApproval: WithApproval,
 ): Promise<void> {
   const { id, settings, state, changedWallMs } = campaign;
+  const { action } = request;
   const proof = { actor, map: await readClinicMap(context), work: outreachOf(settings) };
   if (action !== 'start') {
-    await admit(context, 'changeOutreach', proof, { subject: id })('controlCampaign', { id, action });
+    await admit(context, 'changeOutreach', proof, { subject: id })('controlCampaign', { id, ...request });
     return;
   }
   const business = admit(context, 'startOutreach', proof, { subject: id });

@@ -228,7 +228,11 @@ export class SmsFeature implements Feature {
 
   /** Returns the text of a template, which is empty if it does not exist. */
   getTemplate(templateId: string | undefined): string {
-    return this.#settings.active.settings.templates.find(({ id }) => id === templateId)?.text ?? '';
+    return this.templates.find(({ id }) => id === templateId)?.text ?? '';
+  }
+
+  get templates(): readonly { readonly id: string; readonly text: string }[] {
+    return this.#settings.active.settings.templates;
   }
 
   can(ability: SmsAbility): boolean {

@@ -45,6 +45,8 @@ export class PatientMessages implements PatientMessagesPort {
 
   /**
    * Tells the patient that an appointment has changed, without naming the department. Safe to repeat with the same key.
+   * @param bookingPhones Those of the booking, which has had its reminders. The patient's own number is told as well, because
+   *   the message also reveals a change by an impostor.
    * @throws The errors of the store.
    */
   async sendChange(
@@ -52,15 +54,21 @@ export class PatientMessages implements PatientMessagesPort {
     key: string,
     kind: ChangeKind,
     visit: VisitTime,
+    bookingPhones: readonly string[] = [],
   ): Promise<void> {
     const { timeZone, log } = this.#context;
-    const [number] = this.#sms.listMobileNumbers(phones);
-    if (number === undefined || !this.codes.isAvailable) return;
+    const numbers = new Set(
+      [phones, bookingPhones].flatMap((one) => this.#sms.listMobileNumbers(one)[0] ?? []),
+    );
+    if (numbers.size === 0 || !this.codes.isAvailable) return;
     const templateId = this.#findTemplate(CHANGE_TEMPLATE);
-    const message = { key, ...draftSms(number, wordChange(kind, visit, timeZone), templateId) };
+    const messages = [...numbers].map((number, at) => ({
+      key: at === 0 ? key : `${key} booking`,
+      ...draftSms(number, wordChange(kind, visit, timeZone), templateId),
+    }));
     try {
       // A reply has no daily limit and no opt-out, either of which an impostor could use to suppress it.
-      await this.#sms.queue({ purpose: 'reply', validMs: NOTICE_VALID_MS, messages: [message] });
+      await this.#sms.queue({ purpose: 'reply', validMs: NOTICE_VALID_MS, messages });
     } catch (error) {
       if (!isOperatingError(error) || !error.code.startsWith('SMS_')) throw error;
       log.warn({ err: error }, 'cannot notify a patient of a changed appointment');

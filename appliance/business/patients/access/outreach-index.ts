@@ -49,6 +49,8 @@ const WITH_CHANGED_APPOINTMENTS = `SELECT DISTINCT p.ref FROM his_items i INDEXE
   CROSS JOIN his_patients own ON own.ref = i.patient_ref
   CROSS JOIN his_patients p ON p.ref = COALESCE(own.merged_into, own.ref) OR p.merged_into = COALESCE(own.merged_into, own.ref)
   WHERE i.changed_wall_ms >= ? AND i.kind = 'appointment'`;
+const CHANGED_DAYS = `SELECT DISTINCT day FROM his_items INDEXED BY his_items_changed
+  WHERE changed_wall_ms >= ? AND kind = 'appointment' AND day >= ?`;
 const BOOKED = "kind = 'appointment' AND fields ->> 'bookedTime' IS NOT NULL";
 const WITH_BOOKINGS = `SELECT patient_ref FROM his_items INDEXED BY his_items_appointments WHERE ${BOOKED} AND day >= ?`;
 const WITH_CHANGED_BOOKINGS = `SELECT patient_ref FROM his_items INDEXED BY his_items_changed WHERE ${BOOKED} AND changed_wall_ms >= ?`;
@@ -244,6 +246,19 @@ export class OutreachIndex {
     return scanAppointments(this.#context, period);
   }
 
+  /** Returns the appointments from yesterday on that have changed since a time. */
+  async scanChangedAppointments(sinceWallMs: number): Promise<readonly ScannedAppointment[]> {
+    const { store, clock } = this.#context;
+    const days: (readonly ScannedAppointment[])[] = [];
+    for (const { day } of await store.readLatest([CHANGED_DAYS, sinceWallMs, dayOf(clock.wallMs()) - 1])) {
+      const fromWallMs = Number(day) * DAY_MS;
+      days.push(
+        await scanAppointments(this.#context, { fromWallMs, toWallMs: fromWallMs + DAY_MS }, sinceWallMs),
+      );
+    }
+    return days.flat();
+  }
+
   findEach(refs: readonly string[]): Promise<ReadonlyMap<string, Patient>> {
     return this.#parts.directory.latest.findEach(refs);
   }
@@ -258,7 +273,7 @@ export class OutreachIndex {
    * Stores a patient's answer to a reminder in the outbox. Safe to repeat with the same key.
    * @returns The ID of the write, or an empty string if the HIS already has that status. Undefined without a proof,
    *   if no interface is used for booking, if the appointment is unknown, closed, moved or outside the campaign's
-   *   clinics, or if the number is not the patient's.
+   *   clinics, or if the number is neither the patient's nor the booking's.
    */
   async writeAnswer(answer: {
     readonly key: string;
@@ -279,8 +294,9 @@ export class OutreachIndex {
     const schedule = await this.#fetchSchedule(link, number);
     const appointment = schedule?.appointments.find(({ id }) => id === link.id);
     if (schedule === undefined || appointment?.startWallMs !== link.startWallMs) return undefined;
-    // Only a call to a registered number verifies the patient, and an uploaded list may name any number.
-    if (!keys.isRegistered(number, schedule.patient.phones)) return undefined;
+    // An uploaded list may name any number. The number that was given for a booking answers for that booking alone.
+    const phones = [...(appointment.phones ?? []), ...(schedule.patient.phones ?? [])];
+    if (!keys.isRegistered(number, phones)) return undefined;
     if (!(await this.readScope(work)).includes(appointment.department)) return undefined;
     if (appointment.status === (kind === 'cancel' ? 'cancelled' : 'confirmed')) return '';
     if (!isOpen(appointment)) return undefined;
@@ -305,7 +321,7 @@ export class OutreachIndex {
   async #fetchSchedule(link: AppointmentLink, number: string): Promise<PatientSchedule | undefined> {
     const { keys, directory } = this.#parts;
     const ref = keys.patientRef(link.patientId);
-    const known = await this.findSchedule(ref);
+    const known = await this.findHolder(link);
     if (known?.appointments.some(({ id }) => id === link.id) === true) return known;
     const deadline = new Deadline(this.#context.clock, QUERY_MS);
     await directory.findByNumber(number, deadline);

@@ -340,7 +340,14 @@ export class WriteOutbox {
       (write.kind === 'book' || write.isSilent !== true)
     ) {
       const kind = 'replaces' in write ? 'move' : write.kind;
-      await patientMessages.sendChange(write.patient.phones ?? [], `change ${entry.id}`, kind, appointment);
+      const { phones } = write.kind === 'book' ? (write.replaces ?? appointment) : write.appointment;
+      await patientMessages.sendChange(
+        write.patient.phones ?? [],
+        `change ${entry.id}`,
+        kind,
+        appointment,
+        phones,
+      );
     }
     // The reminder campaigns compare later changes with this time.
     const booked: readonly HisEvent[] =

@@ -14,27 +14,35 @@ export type ScannedAppointment = Pick<
   'startWallMs' | 'endWallMs' | 'isPeriod' | 'status' | 'department' | 'doctor' | 'doctorId'
 > & {
   readonly patientRef: string;
+  readonly changedWallMs: number;
 };
 
 /** Decrypting a page holds up the process for a few tens of milliseconds. */
 const PAGE_ROWS = 1000;
-const PAGE = `SELECT rowid AS position, patient_ref, json_patch('{}', json_object('startWallMs', fields ->> 'startWallMs',
+const PAGE = `SELECT rowid AS position, patient_ref, changed_wall_ms, json_patch('{}', json_object('startWallMs', fields ->> 'startWallMs',
     'status', fields ->> 'status', 'department', fields ->> 'department', 'doctor', fields ->> 'doctor',
     'doctorId', fields ->> 'doctorId', 'isPeriod', fields ->> 'isPeriod', 'periodOfWallMs', fields ->> 'periodOfWallMs',
     'endWallMs', iif(fields ->> 'isPeriod' IS NULL, NULL, fields ->> 'endWallMs'), 'assignment', fields ->> 'assignment',
     'queueNumber', fields ->> 'queueNumber', 'numberOfWallMs', fields ->> 'numberOfWallMs')) AS fields /* string */
   FROM his_items INDEXED BY his_items_appointments
-  WHERE kind = 'appointment' AND day = ? AND rowid > ? ORDER BY rowid LIMIT ?`;
+  WHERE kind = 'appointment' AND day = ? AND rowid > ? AND changed_wall_ms >= ? ORDER BY rowid LIMIT ?`;
 
 /** It does not follow merges, so an appointment of a merged patient may appear twice. Damaged ones are left out. */
 export async function scanAppointments(
   { store, dataKey }: DataContext,
   { fromWallMs, toWallMs }: { readonly fromWallMs: number; readonly toWallMs: number },
+  changedSinceWallMs = 0,
 ): Promise<readonly ScannedAppointment[]> {
   const found: ScannedAppointment[] = [];
   for (let day = Math.floor(fromWallMs / DAY_MS); day * DAY_MS < toWallMs; day += 1)
     for (let position: number | undefined = 0; position !== undefined;) {
-      const rows: ResultRows<typeof PAGE> = await store.readLatest([PAGE, day, position, PAGE_ROWS]);
+      const rows: ResultRows<typeof PAGE> = await store.readLatest([
+        PAGE,
+        day,
+        position,
+        changedSinceWallMs,
+        PAGE_ROWS,
+      ]);
       const opened = openGenuine(rows, (row) => ({
         row,
         stored: settleTime(decryptFields(dataKey, 'his_items.fields', row)) as StoredStatus,
@@ -43,7 +51,13 @@ export async function scanAppointments(
         const fields = present(settleStatus(stored) as Partial<Appointment>);
         const { startWallMs = NaN, status = 'booked' } = fields;
         if (startWallMs >= fromWallMs && startWallMs < toWallMs)
-          found.push({ ...fields, startWallMs, status, patientRef: row.patient_ref });
+          found.push({
+            ...fields,
+            startWallMs,
+            status,
+            patientRef: row.patient_ref,
+            changedWallMs: row.changed_wall_ms,
+          });
       }
       position = rows[PAGE_ROWS - 1]?.position;
     }

@@ -11,8 +11,9 @@ export const CLOUD_QUEUES = {
 export const CLOUD_SIGNATURE = '示范医院';
 
 const REMINDER = '您预约了{date} {time}的门诊，请提前15分钟到院。确认请回复1，取消请回复2。退订回TD';
+const APPOINTMENT = '您预约了{date} {time}的{department}门诊，请提前15分钟到院。退订回TD';
 const APPROVED = [
-  ['appointment', '就诊提醒', '您预约了{date} {time}的{department}门诊，请提前15分钟到院。退订回TD'],
+  ['appointment', '就诊提醒', APPOINTMENT],
   ['reminder', '就诊确认', REMINDER],
   ['correction', '预约更正', `预约信息有变更，请以本次通知为准：${REMINDER}`],
   ['confirmed', '已确认', '已收到您的确认（{visit}），请按时就诊。'],
@@ -40,6 +41,7 @@ const APPROVED = [
   ['rebooking', '改约申请', '已收到改约申请（{visit}），请勿按原时间到院，工作人员将致电为您改约。'],
   ['not-urgent', '不紧急', '好的，按不紧急处理。如果选错了或情况加重，请随时回复1。'],
   ['long-code', '长验证码', '您本次办理的确认号是{code}，请勿告诉任何人。'],
+  ['appointment-correction', '就诊提醒更正', `预约信息有变更，请以本次通知为准：${APPOINTMENT}`],
 ] as const;
 
 /** The provider approves no template that is only a variable, so there is no free text. */

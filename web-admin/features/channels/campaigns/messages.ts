@@ -68,8 +68,31 @@ export const messages = {
     zh: '尚未发送。开始后将持续跟踪 HIS 中的预约，直至终止。',
   },
   'campaign.withheld': {
-    en: 'Appointments that differ from what the patient was told, after a first poll, a changed mapping, an upgrade or a restore: {count}. Nothing has been sent. Check some of them in the HIS, and send the changes if they are real.',
-    zh: '首次轮询、修改映射、升级或恢复后，有 {count} 条预约与已告知患者的内容不一致，尚未通知患者。请在 HIS 中抽查，确属变更的请发送变更通知。',
+    en: 'Notices of changed or cancelled appointments that wait for you: {count}. These patients have not been told. Filter the list by “Change withheld”, check it against the HIS, and send or discard the notices.',
+    zh: '有 {count} 条预约变更或取消通知等待您处理，患者尚未收到。请按“变更通知已暂缓”筛选列表，在 HIS 中核对后发送或放弃。',
+  },
+  'campaign.discardWithheld': { en: 'Discard the changes', zh: '放弃变更通知' },
+  'campaign.discardWithheldSure': {
+    en: 'These patients will not be told of this change, and may come as they were told. Discard the notices?',
+    zh: '这些患者将不会收到本次变更的通知，可能仍按原通知到院。确定放弃？',
+  },
+  'campaign.sendOne': { en: 'Send', zh: '发送' },
+  'campaign.discardOne': { en: 'Discard', zh: '放弃' },
+  'campaign.notice': { en: 'Change', zh: '变更内容' },
+  'campaign.noticeCancelled': { en: 'cancelled', zh: '已取消' },
+  'withholding.baseline': {
+    en: 'Found after a first poll, a changed mapping or a restore',
+    zh: '首次轮询、修改映射或恢复后发现',
+  },
+  'withholding.deleted': { en: 'The HIS has deleted the row', zh: 'HIS 删除了该记录' },
+  'withholding.mass': { en: 'Many appointments changed at once', zh: '大量预约同时变更' },
+  'alarm.business.campaignNoticesWithheld': {
+    en: 'Node {node} is withholding notices of changed or cancelled appointments',
+    zh: '节点 {node} 暂缓了预约变更或取消通知',
+  },
+  'alarm.business.campaignNoticesWithheld.next': {
+    en: 'The patients have not been told. Have a duty manager open the campaign under “Reminders”, and send or discard the notices.',
+    zh: '患者尚未收到通知。请值班经理打开相应的就诊提醒任务，发送或放弃这些通知。',
   },
   'campaign.withheldTodo': {
     en: 'Campaigns with changed appointments that the patients have not been told of',
@@ -185,6 +208,8 @@ export const messages = {
   'campaignResult.noAnswer': { en: 'No answer', zh: '无人接听' },
   'campaignResult.busy': { en: 'Busy', zh: '占线' },
   'campaignResult.withheld': { en: 'Change withheld', zh: '变更通知已暂缓' },
+  'campaignResult.discarded': { en: 'Change discarded', zh: '变更通知已放弃' },
+  'campaignResult.unconfirmed': { en: 'Not confirmed by the HIS', zh: '预约待 HIS 确认' },
   'campaignResult.wrongNumber': { en: 'Wrong number', zh: '号码错误' },
   'campaignResult.doNotContact': { en: 'Do not contact', zh: '免打扰' },
   'campaignResult.acknowledged': { en: 'Acknowledged', zh: '已知悉' },
@@ -273,6 +298,10 @@ export const messages = {
     en: 'Sent the withheld changes of a campaign',
     zh: '发送联络任务暂缓的变更通知',
   },
+  'audit.campaignChangesDiscarded': {
+    en: 'Discarded the withheld changes of a campaign',
+    zh: '放弃联络任务暂缓的变更通知',
+  },
   'audit.campaignResumed': { en: 'Resumed a campaign', zh: '继续联络任务' },
   'audit.campaignStopped': { en: 'Stopped a campaign', zh: '终止联络任务' },
   'audit.campaignRecipientsRead': { en: 'Listed the recipients of a campaign', zh: '查看联络任务的联系对象' },
@@ -327,8 +356,16 @@ export const hints = defineHints('campaignsApi', {
   sex: { en: 'Choose a sex, or leave it empty.', zh: '请选择性别，或留空。' },
   recipientState: { en: "Choose a recipient's state.", zh: '请选择联系对象的状态。' },
   command: {
-    en: 'Choose start, pause, resume, stop or sendWithheld.',
-    zh: '请选择开始、暂停、继续、终止或发送变更通知。',
+    en: 'Choose start, pause, resume, stop, sendWithheld or discardWithheld.',
+    zh: '请选择开始、暂停、继续、终止、发送或放弃变更通知。',
+  },
+  withheldPosition: {
+    en: 'Give the position of a withheld notice, or leave it out for all.',
+    zh: '请填写暂缓通知的位置；留空表示全部。',
+  },
+  withheldCount: {
+    en: 'Give the number of withheld notices that you have checked.',
+    zh: '请填写已核对的暂缓通知数量。',
   },
   recipientCursor: {
     en: 'Give the position of the last recipient that you have.',

@@ -42,6 +42,8 @@ import {
   CAMPAIGN_KINDS,
   CAMPAIGN_STATES,
   CONTACT_BARS,
+  SESSION_PARTS,
+  WITHHOLDING_REASONS,
   RECIPIENT_RESULTS,
   RECIPIENT_STATES,
 } from '#cluster/schema/campaign-states.js';
@@ -65,6 +67,7 @@ const AUDITED = {
   pause: 'campaignPaused',
   resume: 'campaignResumed',
   sendWithheld: 'campaignChangesSent',
+  discardWithheld: 'campaignChangesDiscarded',
   stop: 'campaignStopped',
 } as const;
 
@@ -124,10 +127,24 @@ const Channel = Type.Enum(CAMPAIGN_CHANNELS);
 const State = Type.Enum(RECIPIENT_STATES, { description: hints.recipientState.en });
 const Result = Type.Enum(RECIPIENT_RESULTS, { description: requestHints.result.en });
 
+const Stopped = Type.Object(
+  {
+    day,
+    part: Type.Enum(SESSION_PARTS),
+    departmentCode: Type.String(),
+    doctor: Type.String(),
+    doctorId: Type.String(),
+  },
+  {
+    description:
+      'In a draft of the kind "clinic": the session whose bookings the HIS has cancelled together.',
+  },
+);
+
 const PROGRESS = {
   id: Type.String(),
   state: Type.Enum(CAMPAIGN_STATES),
-  settings: Type.Unsafe<CampaignSettings>(Type.Object(SETTINGS)),
+  settings: Type.Unsafe<CampaignSettings>(Type.Object({ ...SETTINGS, stopped: Type.Optional(Stopped) })),
   selection: nullable(
     Type.Object({ matched: Type.Integer(), withoutNumber: Type.Integer(), withoutRegion: Type.Integer() }),
   ),
@@ -153,6 +170,13 @@ const Recipient = Type.Object({
   appointmentWallMs: nullable(Type.Number()),
   cells: Type.Optional(
     Type.String({ description: 'The other values of an imported row; not for a supervisor.' }),
+  ),
+  notice: nullable(
+    Type.Object({
+      before: Type.String({ description: 'What the patient was told, as far as it has changed.' }),
+      after: nullable(Type.String({ description: 'Null for a cancellation.' })),
+      withheldFor: nullable(Type.Enum(WITHHOLDING_REASONS)),
+    }),
   ),
   channel: Channel,
   state: State,
@@ -315,14 +339,16 @@ export const routes = {
   }),
   'POST /api/campaigns/:id/control': route({
     summary:
-      'Start, pause, resume or stop a campaign, or send its withheld changes; a broadcast is started by an approval of the kind "broadcast"',
+      'Start, pause, resume or stop a campaign, or send or discard its withheld notices; a broadcast is started by an approval of the kind "broadcast"',
     access: REMINDER_MANAGERS,
     params: IdParams,
     body: Type.Object(
       {
-        action: Type.Enum(['start', 'pause', 'resume', 'stop', 'sendWithheld'], {
+        action: Type.Enum(['start', 'pause', 'resume', 'stop', 'sendWithheld', 'discardWithheld'], {
           description: hints.command.en,
         }),
+        position: Type.Optional(Type.Integer({ minimum: 0, description: hints.withheldPosition.en })),
+        count: Type.Optional(Type.Integer({ minimum: 0, description: hints.withheldCount.en })),
       },
       strict,
     ),
@@ -330,8 +356,12 @@ export const routes = {
       const campaign = await getCampaign(context, account, id);
       const { settings } = campaign;
       checkManager(account, settings.kind);
-      await controlCampaign(context, account, campaign, body.action, approvalFor(parts, account));
-      audit(AUDITED[body.action], id, { name: settings.name });
+      await controlCampaign(context, account, campaign, body, approvalFor(parts, account));
+      const count = body.position === undefined ? body.count : 1;
+      audit(AUDITED[body.action], id, {
+        name: settings.name,
+        ...(count !== undefined && { count: String(count) }),
+      });
     },
   }),
   'POST /api/campaigns/:id/recipients': route({

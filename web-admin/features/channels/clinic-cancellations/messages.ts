@@ -67,6 +67,25 @@ export const messages = {
     zh: '待发短信 {sms} 人，等待回复或自动外呼 {call} 人，坐席外呼名单中 {agent} 人。',
   },
   'clinic.todo': { en: 'Patients not told of a cancelled clinic', zh: '停诊未能联系的患者' },
+  'clinic.stopped': { en: 'Sessions that the HIS may have stopped', zh: 'HIS 中疑似停诊的门诊' },
+  'clinic.stoppedHelp': {
+    en: 'The HIS has cancelled the bookings of these sessions together. Patients who had no reminder have not been told. Check in the HIS, and notify the patients if the session is stopped.',
+    zh: 'HIS 集中取消了以下门诊的预约，尚未收到提醒的患者并不知情。请在 HIS 中核对；确已停诊的，请通知患者。',
+  },
+  'clinic.review': { en: 'Review and notify', zh: '核对并通知' },
+  'clinic.notStopped': { en: 'Not stopped', zh: '并未停诊' },
+  'clinic.notStoppedSure': {
+    en: 'Patients who had no reminder will not be told. Close this question?',
+    zh: '尚未收到提醒的患者将不会收到通知。确定关闭？',
+  },
+  'alarm.business.clinicSessionStopped': {
+    en: 'Node {node} has found a session that the HIS may have stopped',
+    zh: '节点 {node} 发现 HIS 中疑似停诊的门诊',
+  },
+  'alarm.business.clinicSessionStopped.next': {
+    en: 'Its patients may still come. Have a duty manager open “Clinic cancellations”, and notify them or close the question.',
+    zh: '患者可能仍会到院。请值班经理打开“停诊通知”，通知患者或确认并未停诊。',
+  },
   'clinic.all': { en: 'All', zh: '全部' },
   'clinic.markInformed': { en: 'Mark as informed', zh: '标记为已告知' },
   'clinic.informedSure': { en: 'Has this patient been told?', zh: '确定已告知该患者？' },

@@ -342,6 +342,10 @@ export const messages = {
   },
   'sendProblem.followUpEnded': { en: 'The follow-up was answered or has ended', zh: '随访已完成或已结束' },
   'sendProblem.doNotContact': { en: 'The number has opted out', zh: '该号码已退订' },
+  'sendProblem.unconfirmed': {
+    en: 'The HIS does not confirm the appointment at present',
+    zh: 'HIS 目前无法确认该预约',
+  },
   'sendProblem.appointmentChanged': {
     en: 'The appointment was cancelled or changed',
     zh: '预约已取消或变更',

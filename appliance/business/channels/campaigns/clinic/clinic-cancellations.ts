@@ -27,6 +27,7 @@ import {
   deriveContent,
   findCurrentNotice,
   isChosenForNotice,
+  isRecipientOf,
   listRecipientsOf,
 } from '../current-recipient.js';
 import { openPatientTicket } from '../patient-tickets.js';
@@ -35,9 +36,11 @@ import {
   hasDoctor,
   isInPart,
   matchSession,
+  mayCome,
   needsRestart,
   NOTICE_ATTEMPTS,
   NOTICE_CALL,
+  nameSession,
   restartNotice,
   writeNoticeSms,
 } from './clinic-rules.js';
@@ -56,7 +59,6 @@ const ENROL_INTERVAL_MS = MINUTE_MS;
 const CHANGE_MARGIN_MS = 30_000;
 const OFFERS_MAX = 3;
 const OFFER_PERIOD_MS = 14 * DAY_MS;
-const PART_NAMES = { morning: '上午', afternoon: '下午', wholeDay: '全天' };
 /** The channel in the ID of every recipient. */
 const ID_CHANNELS = ['sms'] as const;
 
@@ -119,9 +121,7 @@ export class ClinicCancellations {
     ]);
     const added: Affected[] = [];
     for (const schedule of schedules) {
-      const own = notices.filter(({ patientRef }) =>
-        [schedule.ref, ...schedule.mergedRefs].includes(patientRef ?? ''),
-      );
+      const own = notices.filter((one) => isRecipientOf(this.#parts, schedule, one));
       for (const notice of own) await this.#revise(notice, session, schedule);
       const isNew = ({ appointment, choice }: Affected): boolean =>
         choice === null &&
@@ -167,8 +167,8 @@ export class ClinicCancellations {
     const noonWallMs = instantOf(`${day} 12:00:00`, this.#parts.timeZone);
     const sessions = new Map<string, ClinicSession>();
     for (const appointment of await this.#parts.his.scanAppointments(period)) {
-      const { department, doctor = '', doctorId = '', status } = appointment;
-      if (!isOpen({ status }) && status !== 'cancelled') continue;
+      const { department, doctor = '', doctorId = '' } = appointment;
+      if (!mayCome(appointment)) continue;
       const { code: departmentCode = '', name: departmentName = departmentCode } = department ?? {};
       const key = JSON.stringify([departmentCode, doctorId, doctorId === '' ? doctor : '']);
       const known = sessions.get(key) ?? {
@@ -227,7 +227,7 @@ export class ClinicCancellations {
     for (const appointment of appointments) {
       const match = matchSession(session, appointment);
       const isOffered = match !== 'no' && (hasDoctor(session) || !hasDoctor(appointment));
-      if (!isOffered || (!isOpen(appointment) && appointment.status !== 'cancelled')) continue;
+      if (!isOffered || !mayCome(appointment)) continue;
       if (await isChosenForNotice(parts, cancelled, schedule, appointment)) continue;
       const content = await deriveContent(parts, schedule, appointment);
       affected.push({
@@ -326,7 +326,7 @@ export class ClinicCancellations {
     ]);
     const departmentName = affected[0]?.appointment.department?.name ?? departmentCode;
     const settings: CampaignSettings = {
-      name: [day, PART_NAMES[part], departmentName, doctor || session.doctorId].filter(Boolean).join(' '),
+      name: nameSession({ ...session, day, part }, departmentName),
       kind: 'clinic',
       channels: ['sms', 'call', 'agent'],
       ...(sms.getTemplate(NOTICE_TEMPLATE) !== '' && { templateId: NOTICE_TEMPLATE }),
@@ -357,7 +357,7 @@ export class ClinicCancellations {
           name: values.name ?? '',
           number,
           startWallMs: appointment.startWallMs,
-          isCancelled: !isOpen(appointment),
+          isCancelled: appointment.status === 'cancelled',
           choice,
           firstStep: isDeceased === true ? 'deceased' : number === '' ? 'noNumber' : channel,
         } as const;
@@ -386,7 +386,7 @@ export class ClinicCancellations {
     if (meant.length === 0)
       throw badField('chosen', 'is empty, and the doctor is unknown', campaignHints.otherDoctor.en);
     const affected = meant.filter(
-      ({ appointment, choice }) => includesCancelled || choice !== null || isOpen(appointment),
+      ({ appointment, choice }) => includesCancelled || choice !== null || appointment.status !== 'cancelled',
     );
     // The appointments without a doctor may belong to several, and those that are notified already were left out.
     const besideIds = hasDoctor(prepared.settings.session)
@@ -401,6 +401,7 @@ export class ClinicCancellations {
     };
     await store.write([
       campaigns.planAddClinic(id, settings, by, besideIds),
+      campaigns.planCloseProposed(id, { ...request.session, doctorId: settings.session.doctorId }),
       recipients.planAdd(id, ID_CHANNELS, this.#contactsOf(id, affected)),
     ]);
     if ((await store.read(['SELECT 1 FROM campaigns WHERE id = ?', id])).length === 0)

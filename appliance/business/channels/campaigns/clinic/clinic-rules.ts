@@ -3,7 +3,7 @@
  * automated call to an agent, so an appointment cannot have two outcomes. Pure.
  */
 import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
-import type { CampaignSettings, CancelledSession } from '#cluster/contracts/campaigns.js';
+import type { CampaignSettings, CancelledSession, StoppedSession } from '#cluster/contracts/campaigns.js';
 import type { Appointment, Slot } from '#cluster/contracts/patient.js';
 import type { RecipientResult } from '#cluster/schema/campaign-states.js';
 import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
@@ -26,6 +26,16 @@ export function writeNoticeSms(offers: readonly string[]): string {
   const offer = offers.length === 0 ? '' : `目前可改约：${offers.join('、')}。`;
   return `您或家人预约的{date} {time}门诊停诊，请勿按原时间到院，非常抱歉。${offer}${NOTICE_PROMPT}`;
 }
+
+const PART_NAMES = { morning: '上午', afternoon: '下午', wholeDay: '全天' };
+
+export function nameSession({ day, part, doctor, doctorId }: StoppedSession, departmentName: string): string {
+  return [day, PART_NAMES[part], departmentName, doctor || doctorId].filter(Boolean).join(' ');
+}
+
+/** The hospital may have cancelled an appointment or deleted its row without telling the patient. */
+export const mayCome = ({ status }: Pick<Appointment, 'status'>): boolean =>
+  isOpen({ status }) || status === 'cancelled' || status === 'unconfirmed';
 
 type Doctor = Pick<Slot, 'doctor' | 'doctorId'>;
 

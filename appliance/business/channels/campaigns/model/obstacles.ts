@@ -10,6 +10,7 @@ export const OBSTACLE_HINTS = {
   noSms: smsHints.noSms,
   noTemplate: smsHints.noTemplate,
   noReplies: smsHints.noReplies,
+  noCorrection: campaignHints.noCorrection,
 } as const satisfies TextTable;
 
 export type Obstacle = keyof typeof OBSTACLE_HINTS;

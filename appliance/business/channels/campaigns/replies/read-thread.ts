@@ -29,6 +29,9 @@ const CONFIRMED = ['confirmed', 'confirmedUnwritten', 'acknowledged', 'wantsRebo
 const answerKindOf = ({ about = '' }: Pick<Sent, 'about'>): Thread['lastAnswer'] =>
   (['question', 'outcome'] as const).find((kind) => about.startsWith(`${kind} `));
 
+const isAt = (current: Awaited<ReturnType<typeof findCurrent>>, number: string): boolean =>
+  current !== 'unconfirmed' && current?.content.number === number;
+
 async function readSent({ store, dataKey }: CampaignParts, number: string, wallMs: number) {
   const rows = await store.read([
     SENT,
@@ -66,7 +69,7 @@ async function readVisits(parts: CampaignParts, sent: readonly Sent[]): Promise<
         isAhead &&
         !isDeclined &&
         recipient.content.isCancellation !== true &&
-        (await findCurrent(parts, recipient, settings, sessions))?.content.number === number,
+        isAt(await findCurrent(parts, recipient, settings, sessions), number),
       hasKeys: KEYS_PROMPT.test(foldKeyword(text)),
       isConfirmed: CONFIRMED.includes(recipient.result ?? ''),
       wantsRebooking: recipient.result === 'wantsRebooking',

@@ -44,11 +44,17 @@ function Controls({ campaign, show }: Props & { readonly show: (id: string) => v
   const isBroadcast = settings.kind === 'broadcast';
   const isManager = useHasRole(...managersOf(settings.kind));
   const isOpen = isManager && !hasEnded(campaign);
-  const control = (action: 'start' | 'pause' | 'resume' | 'stop' | 'sendWithheld') => (): void =>
-    send(
-      () => callApi('POST /api/campaigns/:id/control', { params: { id }, body: { action } }),
-      () => show(id),
-    );
+  const control =
+    (action: 'start' | 'pause' | 'resume' | 'stop' | 'sendWithheld' | 'discardWithheld', count?: number) =>
+    (): void =>
+      send(
+        () =>
+          callApi('POST /api/campaigns/:id/control', {
+            params: { id },
+            body: { action, ...(count && { count }) },
+          }),
+        () => show(id),
+      );
   const saveReport = (): void =>
     send(() => download('GET /api/campaigns/:id/report', { params: { id } }, `delivery-report-${id}.csv`));
   return (
@@ -67,14 +73,17 @@ function Controls({ campaign, show }: Props & { readonly show: (id: string) => v
               onConfirm={control('start')}
             />
           )}
-          {isOpen && countWithheld(campaign) > 0 && (
-            <ConfirmButton
-              disabled={isBusy}
-              label={t('campaign.sendWithheld')}
-              question={t('campaign.sendWithheldSure')}
-              onConfirm={control('sendWithheld')}
-            />
-          )}
+          {isOpen &&
+            countWithheld(campaign) > 0 &&
+            (['sendWithheld', 'discardWithheld'] as const).map((action) => (
+              <ConfirmButton
+                key={action}
+                disabled={isBusy}
+                label={t(`campaign.${action}`)}
+                question={t(`campaign.${action}Sure`)}
+                onConfirm={control(action, countWithheld(campaign))}
+              />
+            ))}
           {isOpen && state === 'running' && (
             <Button disabled={isBusy} onClick={control('pause')}>
               {t('common.pause')}
@@ -244,7 +253,7 @@ export function CampaignDetail({
               <BroadcastApproval campaign={campaign} reload={reload} />
             )}
           {campaign.startedWallMs !== null && <Results campaign={campaign} />}
-          <RecipientList campaign={campaign} />
+          <RecipientList campaign={campaign} reload={reload} />
         </>
       )}
     </QueryResult>

@@ -8,11 +8,17 @@ import {
   type RecipientResult,
   type RecipientState,
 } from '#cluster/schema/campaign-states.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { callApi } from '#web-admin/ui/api.ts';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { codeText } from '#web-admin/ui/i18n.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { managersOf } from '../model/roles.ts';
+import { countOf } from './progress.tsx';
 
 const BADGES: Partial<Record<RecipientState, 'success' | 'error' | 'warning'>> = {
   delivered: 'success',
@@ -20,7 +26,14 @@ const BADGES: Partial<Record<RecipientState, 'success' | 'error' | 'warning'>> =
   unknown: 'warning',
 };
 
-export function RecipientList({ campaign }: { readonly campaign: CampaignProgress }): ReactNode {
+export function RecipientList(props: {
+  readonly campaign: CampaignProgress;
+  readonly reload: () => void;
+}): ReactNode {
+  const { campaign, reload } = props;
+  const { isBusy, notice, send } = useSubmission();
+  const isManager = useHasRole(...managersOf(campaign.settings.kind));
+  const withheld = countOf(campaign, (one) => one.result === 'withheld');
   const { t, minute, phone } = useTranslator();
   const [state, setState] = useState<RecipientState>();
   const [result, setResult] = useState<RecipientResult>();
@@ -30,7 +43,7 @@ export function RecipientList({ campaign }: { readonly campaign: CampaignProgres
   const query = useApi('POST /api/campaigns/:id/recipients', {
     params: { id },
     body,
-    queryKey: ['campaigns', id, 'recipients', campaign.state, body],
+    queryKey: ['campaigns', id, 'recipients', campaign.state, withheld, body],
   });
   const at = (wallMs: number | null): string => (wallMs === null ? '' : minute(wallMs));
   const isBroadcast = settings.kind === 'broadcast';
@@ -46,8 +59,37 @@ export function RecipientList({ campaign }: { readonly campaign: CampaignProgres
       </span>
     </Space>
   );
+  const changeOf = ({ notice: change }: RecipientEntry): ReactNode =>
+    change && (
+      <>
+        {change.before} → {change.after ?? t('campaign.noticeCancelled')}
+        {change.withheldFor && <div className="hint">{t(`withholding.${change.withheldFor}`)}</div>}
+      </>
+    );
+  const decisionOf = ({ result: own, position }: RecipientEntry): ReactNode =>
+    own === 'withheld' && (
+      <Space>
+        {(['sendWithheld', 'discardWithheld'] as const).map((action) => (
+          <ConfirmButton
+            key={action}
+            size="small"
+            disabled={isBusy}
+            label={t(action === 'sendWithheld' ? 'campaign.sendOne' : 'campaign.discardOne')}
+            question={t(`campaign.${action}Sure`)}
+            onConfirm={() =>
+              send(
+                () =>
+                  callApi('POST /api/campaigns/:id/control', { params: { id }, body: { action, position } }),
+                reload,
+              )
+            }
+          />
+        ))}
+      </Space>
+    );
   return (
     <>
+      {notice}
       <Space wrap className="gap-below">
         <Select<RecipientState>
           allowClear
@@ -84,6 +126,9 @@ export function RecipientList({ campaign }: { readonly campaign: CampaignProgres
           column(t('common.patient'), 'name', { hidden: isBroadcast }),
           column(t('campaign.appointment'), (one) => at(one.appointmentWallMs), { hidden: isBroadcast }),
           column(t('campaign.cells'), (one) => one.cells, { hidden: query.data?.[0]?.cells === undefined }),
+          column(t('campaign.notice'), changeOf, {
+            hidden: query.data?.some((one) => one.notice !== null) !== true,
+          }),
           column(t('campaign.channel'), (one) => t(`campaignChannel.${one.channel}`), {
             hidden: settings.channels.length === 1,
           }),
@@ -97,6 +142,7 @@ export function RecipientList({ campaign }: { readonly campaign: CampaignProgres
           column(t('common.result'), resultOf),
           column(t('campaign.attempts'), 'attempts'),
           column(t('campaign.changed'), (one) => at(one.changedWallMs)),
+          column(t('common.action'), decisionOf, { hidden: !isManager || withheld === 0 }),
         ]}
       />
     </>

@@ -2,6 +2,7 @@
 import { Flex, Form, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { addDays, dayOf } from '#cluster/base/calendar.ts';
+import type { StoppedSession } from '#cluster/contracts/campaigns.ts';
 import type { AffectedPatient, SessionChoice } from '#cluster/contracts/clinic-cancellations.ts';
 import { SESSION_PARTS } from '#cluster/schema/campaign-states.ts';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -155,10 +156,12 @@ function Patients(props: {
 }
 
 export function CancellationForm(props: {
+  /** The session that is chosen at first. */
+  readonly stopped?: StoppedSession | undefined;
   readonly started: (id: string) => void;
   readonly close: () => void;
 }): ReactNode {
-  const { started, close } = props;
+  const { stopped, started, close } = props;
   const { t, language } = useTranslator();
   const { settings, directory } = useSite();
   const [form] = Form.useForm<Values>();
@@ -193,8 +196,9 @@ export function CancellationForm(props: {
       width={880}
       form={form}
       initial={{
-        day: addDays(dayOf(nodeNowMs(), settings.zone), 1),
-        part: 'morning',
+        day: stopped?.day ?? addDays(dayOf(nodeNowMs(), settings.zone), 1),
+        part: stopped?.part ?? 'morning',
+        doctor: stopped && JSON.stringify([stopped.departmentCode, stopped.doctor, stopped.doctorId]),
         // The hospital may have cancelled them, and a patient who is not told comes in vain.
         includesCancelled: true,
         waitMinutes: 30,

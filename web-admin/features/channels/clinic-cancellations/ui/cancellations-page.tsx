@@ -2,6 +2,7 @@
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import type { CampaignProgress } from '#appliance/business/channels/campaigns/schemas.ts';
+import type { StoppedSession } from '#cluster/contracts/campaigns.ts';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
@@ -12,6 +13,7 @@ import { REMINDER_MANAGERS } from '../../campaigns/model/roles.ts';
 import { ProgressBar, REFRESH_MS, StateTag } from '../../campaigns/ui/progress.tsx';
 import { CancellationDetail, countOutcome } from './cancellation-detail.tsx';
 import { CancellationForm } from './cancellation-form.tsx';
+import { StoppedSessions } from './stopped-sessions.tsx';
 import { usePerson } from '#web-admin/ui/use-person.ts';
 
 const PATH = '/clinic-cancellations';
@@ -20,7 +22,8 @@ function CancellationList(): ReactNode {
   const { t, minute } = useTranslator();
   const person = usePerson();
   const query = useApi('GET /api/campaigns', {
-    select: (all) => all.filter(({ settings }) => settings.kind === 'clinic'),
+    select: (all) =>
+      all.filter(({ settings }) => settings.kind === 'clinic' && settings.stopped === undefined),
     refetchInterval: REFRESH_MS,
   });
   return (
@@ -47,7 +50,7 @@ export default function CancellationsPage(): ReactNode {
   const { t } = useTranslator();
   const isManager = useHasRole(...REMINDER_MANAGERS);
   const [location, navigate] = useLocation();
-  const [isCreating, setCreating] = useState(false);
+  const [form, setForm] = useState<{ readonly stopped?: StoppedSession | undefined }>();
   const id = location.split('/')[2] ?? '';
   if (id !== '')
     return (
@@ -59,14 +62,16 @@ export default function CancellationsPage(): ReactNode {
   return (
     <>
       <PageHead title={t('nav.clinicCancellations')}>
-        {isManager && <ActionButton action="clinic.new" type="primary" onClick={() => setCreating(true)} />}
+        {isManager && <ActionButton action="clinic.new" type="primary" onClick={() => setForm({})} />}
       </PageHead>
       <p className="hint">{t('clinic.help')}</p>
+      <StoppedSessions review={(stopped) => setForm({ stopped })} />
       <CancellationList />
-      {isCreating && (
+      {form && (
         <CancellationForm
+          stopped={form.stopped}
           started={(started) => navigate(`${PATH}/${started}`)}
-          close={() => setCreating(false)}
+          close={() => setForm(undefined)}
         />
       )}
     </>

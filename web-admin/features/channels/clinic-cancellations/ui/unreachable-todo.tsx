@@ -1,6 +1,7 @@
-/** The patients who may still come to a cancelled session, as a row of the to-do list. */
+/** The patients who may still come to a cancelled session, as rows of the to-do list. */
 import type { ReactNode } from 'react';
 import { noticeOutcomeOf } from '#appliance/business/channels/campaigns/model/notice-outcome.ts';
+import type { CampaignProgress } from '#appliance/business/channels/campaigns/schemas.ts';
 import { sum } from '#cluster/base/lists.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
@@ -8,8 +9,15 @@ import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { QueryTodo, TODO_REFRESH_MS } from '#web-admin/ui/todo.tsx';
 import { REMINDER_MANAGERS } from '../../campaigns/model/roles.ts';
 
+export const isQuestion = ({ state, settings }: CampaignProgress): boolean =>
+  state === 'draft' && settings.stopped !== undefined;
+
 function Unreachable(): ReactNode {
   const t = useTexts();
+  const stopped = useApi('GET /api/campaigns', {
+    select: (all) => all.filter(isQuestion).length,
+    refetchInterval: TODO_REFRESH_MS,
+  });
   const query = useApi('GET /api/campaigns', {
     select: (all) =>
       sum(
@@ -23,7 +31,12 @@ function Unreachable(): ReactNode {
       ),
     refetchInterval: TODO_REFRESH_MS,
   });
-  return <QueryTodo query={query} text={t('clinic.todo')} path="clinic-cancellations" />;
+  return (
+    <>
+      <QueryTodo query={stopped} text={t('clinic.stopped')} path="clinic-cancellations" />
+      <QueryTodo query={query} text={t('clinic.todo')} path="clinic-cancellations" />
+    </>
+  );
 }
 
 export function UnreachableTodo(): ReactNode {

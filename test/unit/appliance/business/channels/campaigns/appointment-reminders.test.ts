@@ -38,7 +38,7 @@ cases(
       ...context,
       nowWallMs: () => time.wallMs,
       sms: { getTemplate: () => '' },
-      campaigns: { get: async () => campaign },
+      campaigns: { get: async () => campaign, listCancelledSessions: async () => [] },
       recipients: { list: async () => [], save: async () => true },
       his: {
         hasFeed: hasFeed ?? true,
@@ -75,6 +75,16 @@ cases(
     ['leave out one who was told long ago', { row: { changed_wall_ms: NOW_MS - 16 * DAY_MS } }, 'due,booked'],
     ['later include one whose appointment has changed', { changed: ['told'] }, 'due,told,booked'],
     ['later leave out the others', { changed: ['other'] }, 'due,booked'],
+    [
+      'later include one whose notice has failed',
+      { changed: [], row: { id: 'key.c1.sms', result: 'undelivered' } },
+      'due,told,booked',
+    ],
+    [
+      'later leave out one whose notice was overtaken',
+      { changed: [], row: { id: 'key.c1.sms', result: 'appointmentChanged' } },
+      'due,booked',
+    ],
     ['are only its own for a list', LIST, 'told'],
     ['are none for a list without a feed', { ...LIST, hasFeed: false }, ''],
     ['need no feed for reminders', { hasFeed: false }, 'due,told,booked'],

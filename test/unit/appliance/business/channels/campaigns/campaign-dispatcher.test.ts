@@ -13,15 +13,7 @@ import type { TestContext } from '#test/support/spec.js';
 import { putRows, readLines } from '#test/support/store/test-tables.js';
 
 const MIDNIGHT_MS = Date.UTC(2027, 0, 1);
-const TABLES = [
-  'campaigns',
-  'campaign_recipients',
-  'sms_opt_outs',
-  'counted_contacts',
-  'config_versions',
-  'tickets',
-  'ticket_targets',
-];
+const TABLES = ['campaigns', 'campaign_recipients', 'sms_opt_outs', 'counted_contacts', 'config_versions'];
 
 /** Ordinarily, a reminder for 15:00 on 2 January is due at noon on 1 January. The quiet hours are from 21:00 to 08:00. */
 interface Given {
@@ -91,7 +83,7 @@ async function run(given: Given, t: TestContext) {
     sms: {
       status: { health: 'ok' },
       queue,
-      getTemplate: () => '',
+      templates: [],
       findObstacle: (draft: SmsDraft) =>
         obstacle && textOf(draft).includes(obstacle[0]) ? obstacle[1] : undefined,
       preview: async () => {
@@ -154,7 +146,6 @@ cases(
     return [
       ...queued.flatMap(({ messages }) => messages.map(textOf)),
       ...(await readLines(port, "SELECT channel, state, result FROM campaign_recipients WHERE result <> ''")),
-      ...(await readLines(port, "SELECT 'ticket', priority FROM tickets")),
     ];
   },
   [
@@ -162,21 +153,11 @@ cases(
     ['waits while the connection cannot carry it', { obstacle: ['到', 'noReplies'] }, []],
     ['says that it is a correction', CORRECTION, [CORRECTED]],
     [
-      'is the plain reminder if only that is approved',
+      'is never the plain reminder, even if only that is approved',
       { ...CORRECTION, obstacle: ['变更', 'noTemplate'] },
-      ['到302'],
-    ],
-    [
-      'stays a correction at any other obstacle',
-      { ...CORRECTION, obstacle: ['变更', 'noReplies'] },
       [CORRECTED],
     ],
     ['fails if it is invalid', { isInvalid: true }, ['sms failed invalidMessage']],
-    [
-      'becomes a ticket if it is an invalid correction',
-      { ...CORRECTION, isInvalid: true },
-      ['sms failed invalidMessage', 'ticket high'],
-    ],
     [
       'of a clinic cancellation moves on to a call instead of waiting',
       { settings: { kind: 'clinic' }, obstacle: ['到', 'noTemplate'], isInvalid: true },

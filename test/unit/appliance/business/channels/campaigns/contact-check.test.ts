@@ -43,7 +43,7 @@ async function open(t: TestContext, ...stored: readonly Recipient[]) {
     catchUp: async (): Promise<unknown> => undefined,
     areDeceased: async (all: object[]) =>
       all.map((one) => Object.values(one).some((value) => deceased.has(value))),
-    findSchedule: async () => ({
+    findHolder: async () => ({
       patient,
       appointments: [{ id: 'visit', status: 'booked', startWallMs, department, doctor: 'Zhao' }],
     }),

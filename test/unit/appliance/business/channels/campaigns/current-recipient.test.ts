@@ -12,13 +12,15 @@ const BOOKED = {
   location: '302',
   department: { code: 'C', name: 'Cardiology' },
 };
-const VALUES = { date: '2027-01-01', time: '10:00', location: '302', department: 'Heart clinic' };
+const VALUES = { name: 'Li', date: '2027-01-01', time: '10:00', location: '302', department: 'Heart clinic' };
 
 interface Given {
   readonly appointments?: readonly object[];
   readonly content?: object;
   readonly kind?: string;
   readonly phone?: string;
+  /** Replaces the patient's ID and name. */
+  readonly holder?: object;
   readonly isUnknown?: true;
   /** The patient's notices of clinic cancellations. */
   readonly notices?: readonly (readonly [state: string, appointmentId: string])[];
@@ -31,16 +33,19 @@ async function derive(given: Given): Promise<string> {
   const schedule = {
     ref: 'p',
     mergedRefs: [],
-    patient: { id: 'P', phones: [phone] },
+    patient: { id: 'P', phones: [phone], ...given.holder },
+    items: [],
     appointments: appointments.map((one) => ({ ...BOOKED, ...one })),
   };
   const parts = {
     timestamps: new Timestamps('UTC'),
     getNumberPlan: async () => exampleRouting.numberPlan,
     sms: { getTemplate: () => '' },
-    recipients: { list: async () => notices.map(([state, id]) => ({ state, content: { link: { id } } })) },
+    recipients: {
+      list: async () => notices.map(([state, id]) => ({ state, patientRef: 'p', content: { link: { id } } })),
+    },
     his: {
-      findSchedule: async () => (given.isUnknown ? undefined : schedule),
+      findHolder: async () => (given.isUnknown ? undefined : schedule),
       readScope: async () => ({ includes: () => true }),
       hasCancelled: async () => given.isCancelledByOutbox === true,
     },
@@ -48,7 +53,7 @@ async function derive(given: Given): Promise<string> {
   const content = {
     number: '+8613800138000',
     values: VALUES,
-    link: { id: 'A', startWallMs: START_MS },
+    link: { patientId: 'P', id: 'A', startWallMs: START_MS },
     ...given.content,
   };
   const recipient = { patientRef: 'p', channel: 'sms', content };
@@ -57,10 +62,12 @@ async function derive(given: Given): Promise<string> {
     recipient as never,
     { kind, smsText: '{location}' } as never,
   );
+  if (current === 'unconfirmed') return 'waits';
   return current ? `${current.content.values.department} ${current.content.values.location}` : 'withdrawn';
 }
 
 const CANCELLED = { status: 'cancelled' };
+const DELETED = { ...CANCELLED, isDeleted: true };
 const SENT = 'Heart clinic 302';
 
 cases(
@@ -68,7 +75,14 @@ cases(
   (given: Given) => derive({ appointments: [CANCELLED], content: { isCancellation: true }, ...given }),
   [
     ['goes out', {}, SENT],
-    ['goes out if the HIS no longer lists it', { appointments: [] }, SENT],
+    ['is withdrawn if the index has lost the appointment', { appointments: [] }, 'withdrawn'],
+    ['waits while the appointment is unconfirmed', { appointments: [{ status: 'unconfirmed' }] }, 'waits'],
+    ['is withdrawn if now only a deleted row backs it', { appointments: [DELETED] }, 'withdrawn'],
+    [
+      'goes out for a deleted row once a person has released it',
+      { appointments: [DELETED], content: { isCancellation: true, withheldFor: 'deleted' } },
+      SENT,
+    ],
     [
       'is withdrawn if it stands again, at any time',
       { appointments: [{ startWallMs: START_MS + HOUR_MS }] },
@@ -93,6 +107,35 @@ cases(
     ],
   ],
 );
+
+const REMINDED = 'Cardiology 302';
+
+cases('a waiting reminder', derive, [
+  ['goes out', {}, REMINDED],
+  ['waits while the appointment is unconfirmed', { appointments: [{ status: 'unconfirmed' }] }, 'waits'],
+  ['of a list waits then too', { kind: 'list', appointments: [{ status: 'unconfirmed' }] }, 'waits'],
+  [
+    "goes to the booking's number",
+    { phone: '13900139000', appointments: [{ phones: ['13800138000'] }] },
+    REMINDED,
+  ],
+  [
+    "does not go to the patient's number if the booking has another",
+    { appointments: [{ phones: ['13900139000'] }] },
+    'withdrawn',
+  ],
+  [
+    "goes to the patient's number if the booking's is unusable",
+    { appointments: [{ phones: ['无'] }] },
+    REMINDED,
+  ],
+  ['follows a merge', { holder: { id: 'Q' } }, REMINDED],
+  [
+    'of a list is withdrawn if another person has the appointment now',
+    { kind: 'list', holder: { id: 'Q', name: 'Other' }, phone: '13900139000' },
+    'withdrawn',
+  ],
+]);
 
 const CORRECTION = { content: { corrects: { ...VALUES, location: '101' } } };
 

@@ -29,7 +29,7 @@ spec('a reminder with missing values', (it) => {
   it('is whole in a call, and fills every variable of an approved template', () => {
     const settings = { callText: TEXT, templateId: 'visit' } as CampaignSettings;
     assert.equal(findSpeech(settings, values)?.at(-1), { kind: 'text', text: '到本院。' });
-    const draft = planSmsFor(settings, { number: '', values }, () => TEXT);
+    const draft = planSmsFor(settings, { number: '', values }, [{ id: 'visit', text: TEXT }]);
     assert.is(
       draft.values
         .map(({ value }) => value)

@@ -1,5 +1,9 @@
 import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
-import { planReminders } from '#appliance/business/channels/campaigns/plan-reminders.js';
+import {
+  applyBrake,
+  planMessages,
+  planReminders,
+} from '#appliance/business/channels/campaigns/plan-reminders.js';
 import { RecipientStore } from '#appliance/business/channels/campaigns/recipient-store.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
@@ -10,6 +14,22 @@ import { putRows } from '#test/support/store/test-tables.js';
 
 const NOW_MS = Date.UTC(2027, 0, 1);
 const BASELINE_MS = NOW_MS - 5000;
+
+const OUTCOMES = {
+  delivered: "state = 'delivered', result = 'confirmed'",
+  queued: "state = 'queued'",
+  waiting: "state = 'waiting'",
+  failed: "state = 'failed', result = 'undelivered'",
+  discarded: "result = 'discarded'",
+  /** The queued ones are delivered, and the others wait. */
+  answered: "state = iif(state = 'queued', 'delivered', state)",
+};
+const SESSION = {
+  departmentCode: '',
+  doctor: '',
+  fromWallMs: NOW_MS + 11 * HOUR_MS,
+  toWallMs: NOW_MS + 12 * HOUR_MS,
+};
 
 /** What the index has in one round. Afterwards, the messages that wait are delivered and confirmed. */
 interface Round {
@@ -26,11 +46,18 @@ interface Round {
   readonly isCancelledByOutbox?: true;
   readonly fromHour?: number;
   readonly kind?: string;
-  readonly staysQueued?: true;
+  /** What becomes of the messages that wait or are queued, instead. */
+  readonly outcome?: keyof typeof OUTCOMES;
+  readonly formerPatientIds?: readonly string[];
+  /** So many other appointments are changed in the same round, or were a moment ago. */
+  readonly otherNotices?: readonly [now: number, stored: number];
+  /** A clinic cancellation covers 11:00. */
+  readonly hasCancelledSession?: true;
 }
 
 const CANCELLED = { item: { status: 'cancelled' } } as const;
 const MOVED = { hour: 11 };
+const MERGED = { schedule: { ref: 'q' }, patient: { id: 'Q' }, formerPatientIds: ['P'] };
 const REMINDED = 'reminder 10:00 confirmed';
 
 cases(
@@ -42,14 +69,26 @@ cases(
     const recipients = new RecipientStore(context);
     const scope = { includes: () => true };
     let undecided: readonly string[] = [];
+    let tasks: readonly string[] = [];
     for (const round of rounds) {
       const { hour = 10, bookedHour, fromHour = 0, kind = 'appointment', others = [] } = round;
-      const item = { id: 'A', status: 'booked', startWallMs: NOW_MS + hour * HOUR_MS, ...round.item };
+      const item = {
+        id: 'A',
+        location: 'east',
+        status: 'booked',
+        startWallMs: NOW_MS + hour * HOUR_MS,
+        ...round.item,
+      };
       const appointments = [item, ...others.map((one) => ({ ...item, id: 'B', ...one }))];
       const changedWallMs = BASELINE_MS + (round.isBaseline ? 0 : 1);
       const bookedTime = bookedHour && { startWallMs: NOW_MS + bookedHour * HOUR_MS };
-      const patient = { id: 'P', phones: ['13800138000'], ...round.patient };
-      const items = appointments.map((one) => ({ item: one, changedWallMs, bookedTime }));
+      const patient = { id: 'P', name: 'Li', phones: ['13800138000'], ...round.patient };
+      const items = appointments.map((one) => ({
+        item: one,
+        changedWallMs,
+        bookedTime,
+        formerPatientIds: round.formerPatientIds,
+      }));
       const schedule = { ref: 'p', mergedRefs: [], patient, appointments, items, ...round.schedule };
       const theirs = { ...item, startWallMs: NOW_MS + (round.relativeHour ?? 0) * HOUR_MS };
       const relative = round.relativeHour && {
@@ -63,10 +102,14 @@ cases(
         timestamps: new Timestamps('UTC'),
         getNumberPlan: async () => exampleRouting.numberPlan,
         sms: { getTemplate: () => '' },
-        campaigns: { listCancelledSessions: async () => [] },
+        campaigns: { listCancelledSessions: async () => (round.hasCancelledSession ? [SESSION] : []) },
         his: {
-          keys: { hash: (...words: string[]) => words.join() },
-          findSchedule: async (ref: string) => (ref === 'relative' ? relative : schedule),
+          keys: { hash: (...words: string[]) => words.join(), patientRef: (id: string) => id.toLowerCase() },
+          findHolder: async () => schedule,
+          findSchedule: async (ref: string) => {
+            if (ref === 'relative') return relative;
+            return round.formerPatientIds ? { ...schedule, ref: 'p', appointments: [], items: [] } : schedule;
+          },
           readBaseline: async () => BASELINE_MS,
           readScope: async () => scope,
           hasCancelled: async () => round.isCancelledByOutbox === true,
@@ -78,23 +121,37 @@ cases(
         fromWallMs: NOW_MS + fromHour * HOUR_MS,
         endWallMs: NOW_MS + 72 * HOUR_MS,
       };
-      const plan = await planReminders(
-        parts as never,
-        { campaignId: 'c', settings, scope, smsTemplate: '', ...times } as never,
-        ['relative', 'p'],
+      const asked = { campaignId: 'c', settings, scope, smsTemplate: '', ...times } as never;
+      const plan = await planReminders(parts as never, asked, ['relative', 'p']);
+      const [planned = [], stored = []] = (round.otherNotices ?? []).map((length, list) =>
+        Array.from({ length }, (_, at) => ({
+          key: `other${list}-${at}.c1`,
+          content: { number: `${list} ${at}`, values: {}, plannedWallMs: NOW_MS },
+          dueWallMs: 0,
+        })),
       );
-      const next = round.staysQueued ? "state = 'queued'" : "state = 'delivered', result = 'confirmed'";
       await store.write([
-        ...plan.statements,
-        [`UPDATE campaign_recipients SET ${next} WHERE state = 'waiting'`],
+        recipients.planAdd('c', ['sms'], stored),
+        ['UPDATE campaign_recipients SET changed_wall_ms = ?', NOW_MS],
       ]);
-      undecided = plan.undecidedRefs;
+      const braked = await applyBrake(parts as never, asked, [...plan.messages, ...planned] as never);
+      const { outcome = 'delivered' } = round;
+      const chosen = outcome === 'discarded' ? 'result IS NULL' : "state IN ('waiting', 'queued')";
+      await store.write([
+        ...planMessages(parts as never, asked, braked.slice(0, plan.messages.length)),
+        [`UPDATE campaign_recipients SET ${OUTCOMES[outcome]} WHERE ${chosen}`],
+      ]);
+      tasks = plan.tasks.map(({ reason }) => `task ${reason}`);
+      // A patient whose message has just been planned is always compared again.
+      undecided = plan.messages.length > 0 ? [] : plan.undecidedRefs;
     }
-    const lines = (await recipients.list('1 ORDER BY rowid')).map(({ content, result, state }) => {
-      const kind = content.isCancellation ? 'cancellation' : content.corrects ? 'correction' : 'reminder';
-      return `${kind} ${content.values['time']} ${result ?? state}`;
-    });
-    return [...lines, ...undecided.map((ref) => `again ${ref}`)].join(', ');
+    const lines = (await recipients.list('patient_ref IS NOT NULL ORDER BY rowid')).map(
+      ({ content, result, state }) => {
+        const kind = content.isCancellation ? 'cancellation' : content.corrects ? 'correction' : 'reminder';
+        return `${kind} ${content.values['time']} ${result ?? state}`;
+      },
+    );
+    return [...lines, ...tasks, ...undecided.map((ref) => `again ${ref}`)].join(', ');
   },
   [
     ['are one reminder, however often it is compared', [{}, {}], REMINDED],
@@ -159,8 +216,94 @@ cases(
     ['do not take back a follow-up', [{}, { ...CANCELLED, kind: 'followUp' }], REMINDED],
     [
       'are compared again while one is on its way',
-      [{ staysQueued: true }, {}],
+      [{ outcome: 'queued' }, { outcome: 'queued' }],
       'reminder 10:00 queued, again p',
+    ],
+    [
+      'correct a move that came while the reminder was on its way',
+      [{ outcome: 'queued' }, { hour: 35, outcome: 'answered' }, { hour: 35 }],
+      'reminder 10:00 delivered, correction 11:00 confirmed',
+    ],
+    [
+      'cancel the time of a correction that was on its way',
+      [
+        {},
+        { ...MOVED, outcome: 'queued' },
+        { ...MOVED, ...CANCELLED, outcome: 'answered' },
+        { ...MOVED, ...CANCELLED },
+      ],
+      'reminder 10:00 appointmentChanged, correction 11:00 delivered, cancellation 11:00 confirmed',
+    ],
+    [
+      'replace a waiting reminder by a correction',
+      [{}, { hour: 59 }, { hour: 59, outcome: 'waiting' }, { hour: 59, item: { location: 'west' } }],
+      `${REMINDED}, correction 11:00 confirmed, reminder 11:00 appointmentChanged, correction 11:00 confirmed`,
+    ],
+    ['are none while it is unconfirmed', [{ item: { status: 'unconfirmed' } }], ''],
+    [
+      'leave an unconfirmed one to the staff',
+      [{}, { ...MOVED, item: { status: 'unconfirmed' } }],
+      `${REMINDED}, task unconfirmed`,
+    ],
+    [
+      'withhold the cancellation of a deleted row',
+      [
+        {},
+        { item: { status: 'cancelled', isDeleted: true } },
+        { item: { status: 'cancelled', isDeleted: true } },
+      ],
+      `${REMINDED}, cancellation 10:00 withheld`,
+    ],
+    [
+      'correct a move among 99 others',
+      [{}, { ...MOVED, otherNotices: [49, 50] }, MOVED],
+      `${REMINDED}, correction 11:00 confirmed`,
+    ],
+    [
+      'withhold a move among 100 others',
+      [{}, { ...MOVED, otherNotices: [50, 50] }, MOVED],
+      `${REMINDED}, correction 11:00 withheld`,
+    ],
+    [
+      'do not repeat a discarded notice',
+      [{}, { ...MOVED, isBaseline: true, outcome: 'discarded' }, MOVED],
+      `${REMINDED}, correction 11:00 discarded`,
+    ],
+    [
+      'tell the next change after a discarded one',
+      [{}, { ...MOVED, isBaseline: true, outcome: 'discarded' }, { ...MOVED, item: { location: 'west' } }],
+      `${REMINDED}, correction 11:00 confirmed`,
+    ],
+    [
+      'leave a failed correction to the staff',
+      [{}, { ...MOVED, outcome: 'failed' }, MOVED],
+      `${REMINDED}, correction 11:00 undelivered, task notTold`,
+    ],
+    [
+      'leave a cancellation to the staff if the number has changed too',
+      [{}, { ...CANCELLED, patient: { phones: ['13900139000'] } }],
+      `${REMINDED}, task notTold`,
+    ],
+    [
+      'leave a move into a cancelled session to the staff',
+      [{}, { ...MOVED, hasCancelledSession: true }],
+      `${REMINDED}, task notTold`,
+    ],
+    [
+      'are none for a patient who has died',
+      [{}, { item: { status: 'unconfirmed' }, patient: { isDeceased: true } }],
+      REMINDED,
+    ],
+    ['do not repeat a reminder under a new patient ID', [{}, MERGED], REMINDED],
+    [
+      'correct a move under a new patient ID',
+      [{}, { ...MERGED, ...MOVED }],
+      `${REMINDED}, correction 11:00 confirmed`,
+    ],
+    [
+      'remind another person who has it now, and leave the first to the staff',
+      [{}, { ...MERGED, patient: { id: 'Q', name: 'Other', phones: ['13900139000'] } }],
+      `${REMINDED}, ${REMINDED}, task reassigned`,
     ],
   ],
 );

@@ -40,14 +40,16 @@ cases(
 
 cases(
   'the notice of a cancellation through Wardline',
-  async (given: Given) => {
+  async (given: Given & { readonly booked?: readonly string[] }) => {
     const { messages, sent } = open(given);
-    await messages.sendChange(given.phones ?? PHONES, 'key', 'cancel', { startWallMs: 0 });
+    await messages.sendChange(given.phones ?? PHONES, 'key', 'cancel', { startWallMs: 0 }, given.booked);
     return sent;
   },
   [
     ['is a reply, which no opt-out or limit suppresses', {}, ['reply to 138']],
     ['is not sent without a mobile', { phones: ['010'] }, []],
     ['is not sent without SMS', { isAvailable: false }, []],
+    ["also goes to the booking's number", { booked: ['137'] }, ['reply to 138,137']],
+    ['goes once to a number that is both', { booked: ['138'] }, ['reply to 138']],
   ],
 );
