@@ -161,7 +161,7 @@ export class LegRouter implements LegClaims {
   /** Ends the leg of a party that sends no media and cannot be reached. */
   endLostLeg(legId: string): void {
     this.#options.signalling.end(legId);
-    this.onLeg({ kind: 'ended', legId, cause: 'out of reach', isLost: true });
+    this.onLeg({ kind: 'ended', legId, cause: 'out of reach', by: 'wardline', isLost: true });
   }
 
   /**
@@ -201,8 +201,8 @@ function eventOfLeg(event: Exclude<LegEvent, { kind: 'key' | 'noResponse' }>): C
       return {
         kind: 'legEnded',
         legId,
+        by: event.by,
         isLost: event.isLost === true,
-        isAbnormal: event.isAbnormal === true,
       };
   }
 }

@@ -353,7 +353,8 @@ export class MediaRecovery {
     } catch (error) {
       // The caller hung up unnoticed. The entry would otherwise stay queued, and the agent who answered would hear
       // silence.
-      if (isOperatingError(error, 'SIGNALLING_GONE')) this.#call.apply({ kind: 'legEnded', legId });
+      if (isOperatingError(error, 'SIGNALLING_GONE'))
+        this.#call.apply({ kind: 'legEnded', legId, by: 'network' });
       else if (isTransientFailure(error) && this.#call.state().name === 'waiting')
         this.#options.services.partyLost(legId);
       throw error;

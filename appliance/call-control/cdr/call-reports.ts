@@ -139,7 +139,7 @@ export class CallReports {
     if (open === undefined || leg === undefined || call.name === 'ended' || OWN_CAUSES.includes(event.cause))
       return;
     const party = reportPartyOf(call, leg);
-    const diagnosis = diagnoseHangUp(event);
+    const diagnosis = diagnoseHangUp({ ...event, isAbnormal: event.by === 'network' });
     open.leaving = { ...party, isDropped: diagnosis !== undefined };
     if (diagnosis !== undefined) this.#add(call, { ...party, diagnosis, ...causeIn(event.text) });
   }

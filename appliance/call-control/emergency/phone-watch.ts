@@ -37,7 +37,7 @@ export interface PhoneWatchOptions {
   /** Whether the call is being adopted and cannot be changed yet. */
   readonly isExpected: (callId: string) => boolean;
   readonly media: Pick<MediaPort, 'readStatistics'>;
-  readonly signalling: Pick<SignallingPort, 'confirmDialog' | 'pingDialog'>;
+  readonly signalling: Pick<SignallingPort, 'confirmDialog' | 'keepDialog' | 'pingDialog'>;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -122,7 +122,7 @@ export class PhoneWatch {
 
   /** Never rejects. */
   async #check(call: CallSession): Promise<void> {
-    const { media, isExpected, log } = this.#options;
+    const { media, signalling, isExpected, log } = this.#options;
     const { callId, mediaCallId } = call.state;
     if (!needsChecks(call.state) || isExpected(callId)) return;
     const watched: WatchedCall = this.#calls.get(call) ?? {
@@ -138,8 +138,12 @@ export class PhoneWatch {
     try {
       // Without rtpengine there is no audio to count, and the phones are asked instead.
       const statistics = await media.readStatistics(mediaCallId).catch(() => watched.statistics);
-      for (const [legId, { packets }] of Object.entries(statistics))
-        if (packets > (watched.statistics[legId]?.packets ?? Infinity)) this.#onSign(call, watched, legId);
+      for (const [legId, { packets }] of Object.entries(statistics)) {
+        if (packets <= (watched.statistics[legId]?.packets ?? Infinity)) continue;
+        this.#onSign(call, watched, legId);
+        // A faulty SIP ALG can lose every ACK and refresh of a call whose audio is fine.
+        if (this.#findEmergency(call) !== undefined) signalling.keepDialog(legId);
+      }
       this.#countAudio(call, watched, statistics);
       watched.statistics = statistics;
       const emergency = this.#findEmergency(call);
@@ -252,7 +256,7 @@ function setOverdue(call: CallSession, legId: string, isOverdue: boolean): void 
 }
 
 function needsChecks(call: CallState): boolean {
-  return watchedLegsOf(call).length > 0 || (call.name === 'talking' && findEmergencyLeg(call) !== undefined);
+  return watchedLegsOf(call).length > 0 || findEmergencyLeg(call)?.isAnswered === true;
 }
 
 /** Returns the answered legs to phones and to other nodes. A consulting agent is watched even in the emergency queue. */

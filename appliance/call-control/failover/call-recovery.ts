@@ -304,7 +304,7 @@ export class CallRecovery {
       const gone = legIds.filter((legId) => !alive.has(legId));
       if (gone.length > 0 && !isLast) continue;
       this.#unconfirmedLegs.delete(callId);
-      for (const legId of gone) this.#calls.get(callId)?.apply({ kind: 'legEnded', legId });
+      for (const legId of gone) this.#calls.get(callId)?.apply({ kind: 'legEnded', legId, by: 'wardline' });
       if (isCallerBack) this.#onInviteRedelivered(callId);
     }
     // These callers were answered in the last milliseconds of the previous process, too late to reach live state.
@@ -355,7 +355,7 @@ export class CallRecovery {
   #endMissedCall(call: CallSession, mayCallBack: boolean): void {
     const { state } = call;
     if (mayCallBack) this.#options.callbackCalls.onMissedCall(state);
-    call.apply({ kind: 'legEnded', legId: state.caller.legId });
+    call.apply({ kind: 'legEnded', legId: state.caller.legId, by: 'wardline' });
   }
 
   /**

@@ -131,7 +131,7 @@ export class PhoneControl {
 
   #hangUp({ legId }: Leg): PhoneOutcome {
     this.#options.signalling.end(legId);
-    this.#options.legs.onLeg({ kind: 'ended', legId, cause: 'hung up' });
+    this.#options.legs.onLeg({ kind: 'ended', legId, cause: 'hung up', by: 'party' });
     return 'done';
   }
 

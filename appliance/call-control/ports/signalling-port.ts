@@ -164,13 +164,19 @@ export type LegEvent =
       readonly kind: 'ended';
       readonly legId: string;
       readonly cause: string;
+      readonly by: EndedBy;
       /** The leg was dropped rather than hung up: the party is unreachable or no longer knows the dialog. */
       readonly isLost?: boolean;
-      /** The BYE named a cause other than normal clearing (RFC 3326). */
-      readonly isAbnormal?: boolean;
       /** The Reason header of the BYE. */
       readonly text?: string;
     };
+
+/**
+ * Who has ended a leg. Only `party` is a person's choice, that of the caller or agent on this leg.
+ * - network: the far side has named a cause other than normal clearing (RFC 3326), or has lost the dialog.
+ * - wardline: the SIP engine or call control has given the leg up, or has missed its end.
+ */
+export type EndedBy = 'party' | 'network' | 'wardline';
 
 export interface SignallingListener {
   /**
@@ -380,6 +386,8 @@ export interface SignallingPort {
    * before answering (rule 19b).
    */
   keepServing(legId: string): void;
+  /** Reports that the party sends audio. For at least 30 s, a missing ACK, response or session refresh does not end the leg. */
+  keepDialog(legId: string): void;
   /**
    * Sends an INVITE. If the SIP engine crashes and restarts, the callee is rung again rather than reported as failed.
    */

@@ -225,6 +225,11 @@ export async function reportServing(srf: SrfApi, { stackTxnId }: SrfRequest): Pr
   await command(srf, `serving|${stackTxnId}`);
 }
 
+/** Tells the engine not to end the dialog on a timeout for the next 40 s. */
+export async function keepDialog(srf: SrfApi, dialogId: string): Promise<void> {
+  await command(srf, `keep|${dialogId}`);
+}
+
 /**
  * Stores a payload, which marks the dialog for adoption if this process crashes. In-dialog requests then wait for the
  * adoption.

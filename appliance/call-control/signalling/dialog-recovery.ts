@@ -89,7 +89,7 @@ export class DialogRecovery {
     const isLost = isOurs() && (await reclaimDialogs(this.#srf, [dialog])).length > 0;
     if (isLost && isOurs()) {
       this.#srf.removeDialog(dialog);
-      this.#legs.ended(legId, 'the SIP engine has lost the call', true);
+      this.#legs.ended(legId, { cause: 'the SIP engine has lost the call', by: 'wardline', isLost: true });
     }
     throw signallingErrors.SIGNALLING_GONE({ leg: legId });
   }

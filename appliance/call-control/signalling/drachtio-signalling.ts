@@ -263,6 +263,10 @@ export class DrachtioSignalling implements SignallingPort {
     return this.#inDialog.confirmDialog(legId);
   }
 
+  keepDialog(legId: string): void {
+    this.#inDialog.keepDialog(legId);
+  }
+
   pingDialog(legId: string): Promise<'responded' | 'silent' | 'notAsked'> {
     return this.#inDialog.pingDialog(legId);
   }
@@ -341,7 +345,7 @@ export class DrachtioSignalling implements SignallingPort {
         if (!response.finalResponseSent) response.send(500, undefined, {});
         if (legId === undefined) return;
         this.end(legId);
-        this.#legs.emit({ kind: 'ended', legId, cause: 'internal error' });
+        this.#legs.emit({ kind: 'ended', legId, cause: 'internal error', by: 'wardline' });
       }
     };
   }

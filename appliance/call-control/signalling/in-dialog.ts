@@ -4,7 +4,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import { asLaterOffer } from '../media/sdp/dialog.js';
 import type { Identity, Referral } from '../ports/signalling-port.js';
-import { storePayload, whileConnected } from './adopted-dialog.js';
+import { keepDialog, storePayload, whileConnected } from './adopted-dialog.js';
 import { answerOnce } from './answer-challenge.js';
 import { signallingErrors } from './errors.js';
 import { stampSdp, type Leg, type LegTable } from './leg-table.js';
@@ -15,6 +15,7 @@ import {
   displayName,
   dtmfDigitOfInfo,
   dtmfDurationMsOfInfo,
+  isNormalClearing,
   replacedBy,
   sdpIn,
   userOf,
@@ -36,6 +37,8 @@ export interface InDialogOptions {
 
 /** Longer than the transaction timeout (64 T1, RFC 3261 17.1.1.2). */
 const RESPONSE_TIMEOUT_MS = 40_000;
+/** Shorter than the transaction timeout, so that only audio since the request outweighs a missing response. */
+const KEEP_MS = 30_000;
 
 const PHRASES: Readonly<Record<number, string>> = {
   100: 'Trying',
@@ -67,9 +70,14 @@ function isUnknownToEngine(error: unknown): boolean {
   return error instanceof Error && (error as { readonly code?: unknown }).code === 'ENODIALOG';
 }
 
-/** Whether this is the engine's own BYE for an expired session (RFC 4028 10, RFC 3326) rather than a hang-up. */
-function isSessionExpiry(bye: SrfRequest | undefined): boolean {
-  return /cause=408\b/.test((bye && header(bye, 'Reason')) ?? '');
+/** The engine's own BYE is told by its source. Its Reason header is for the peer, and may name a normal cause. */
+function readBye(bye: SrfRequest | undefined, cause = 'hung up'): Parameters<LegTable['ended']>[1] {
+  const text = (bye && header(bye, 'Reason')) ?? '';
+  const known = { cause, ...(text !== '' && { text }) };
+  if (bye?.source !== 'network') return { ...known, by: 'wardline', isLost: true };
+  // The peer's session timer has expired (RFC 4028 10).
+  const isLost = /cause=408\b/.test(text);
+  return { ...known, by: isLost || !isNormalClearing(text) ? 'network' : 'party', isLost };
 }
 
 /** Waits for the final response. drachtio-srf's promise resolves on the first response, which may be a 100 (5.0.29). */
@@ -106,12 +114,7 @@ export class InDialogRequests {
     leg.dialog = dialog;
     this.#legs.onSipCallId?.(legId, dialog.sip.callId);
     dialog.on('destroy', (request: SrfRequest | undefined, reason?: string) => {
-      this.#legs.ended(
-        legId,
-        reason ?? 'hung up',
-        isSessionExpiry(request),
-        request && header(request, 'Reason'),
-      );
+      this.#legs.ended(legId, readBye(request, reason));
     });
     const onOffer = this.#options.guarded((request, response) => {
       leg.allowsTalk ||= allowsTalk(request);
@@ -147,7 +150,7 @@ export class InDialogRequests {
       }, legId),
     );
     // A BYE read together with the message that created the dialog was emitted before the listeners were attached.
-    if (!dialog.connected) this.#legs.ended(legId, 'hung up immediately');
+    if (!dialog.connected) this.#legs.ended(legId, { cause: 'hung up immediately', by: 'party' });
   }
 
   /**
@@ -276,6 +279,15 @@ export class InDialogRequests {
     });
   }
 
+  keepDialog(legId: string): void {
+    const leg = this.#legs.get(legId);
+    if (leg?.dialog?.connected !== true) return;
+    leg.heardMs = this.#options.clock.monotonicMs();
+    keepDialog(this.#srf, leg.dialog.id).catch((error: unknown) => {
+      this.#options.log.debug({ err: error, leg: legId }, 'failed to tell the SIP engine that audio flows');
+    });
+  }
+
   async confirmDialog(legId: string): Promise<void> {
     const dialog = this.#legs.get(legId)?.dialog;
     if (dialog?.connected !== true) return;
@@ -308,7 +320,11 @@ export class InDialogRequests {
 
   #endLost(legId: string, dialog: SrfDialog): void {
     this.destroy(dialog);
-    this.#legs.ended(legId, 'the remote party no longer has the dialog', true);
+    this.#legs.ended(legId, {
+      cause: 'the remote party no longer has the dialog',
+      by: 'network',
+      isLost: true,
+    });
   }
 
   async #requestWithin(legId: string, dialog: SrfDialog, options: object): Promise<SrfResponse> {
@@ -318,7 +334,9 @@ export class InDialogRequests {
       throw error;
     });
     const response = await this.#awaitResponse(legId, asked);
-    if (isGone(response.status)) this.#endLost(legId, dialog);
+    const unheardMs = this.#options.clock.monotonicMs() - (this.#legs.get(legId)?.heardMs ?? -Infinity);
+    const isKept = response.status === 408 && unheardMs < KEEP_MS;
+    if (isGone(response.status) && !isKept) this.#endLost(legId, dialog);
     return response;
   }
 

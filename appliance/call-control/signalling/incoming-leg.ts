@@ -135,7 +135,7 @@ export class IncomingLegs {
         return this.answer(legId, sdp);
       }
       this.#options.log.info({ leg: legId, err: error }, 'caller hung up before the call was answered');
-      this.#legs.ended(legId, 'cancelled');
+      this.#legs.ended(legId, { cause: 'cancelled', by: 'party' });
       return false;
     }
   }
@@ -244,7 +244,7 @@ export class IncomingLegs {
     this.#callersDue = this.#options.clock.schedule(REDELIVERY_TIMEOUT_MS, () => {
       this.#refusals.clear();
       for (const leg of this.#legs.values())
-        if (this.#isCutOff(leg)) this.#legs.ended(leg.legId, 'cancelled');
+        if (this.#isCutOff(leg)) this.#legs.ended(leg.legId, { cause: 'cancelled', by: 'wardline' });
     });
   }
 
@@ -329,7 +329,10 @@ export class IncomingLegs {
       delete leg.incoming;
       // Our own engine cancels an INVITE that it has rerouted to the fallback.
       const isElsewhere = header(cancel, 'Reason')?.includes('Sent elsewhere') === true;
-      this.#legs.ended(leg.legId, isElsewhere ? 'sent elsewhere' : 'cancelled');
+      this.#legs.ended(
+        leg.legId,
+        isElsewhere ? { cause: 'sent elsewhere', by: 'wardline' } : { cause: 'cancelled', by: 'party' },
+      );
     });
   }
 }

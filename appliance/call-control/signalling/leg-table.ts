@@ -3,7 +3,6 @@ import type { Timer } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import { withOrigin } from '../media/sdp/dialog.js';
 import type { LegEvent, SignallingListener } from '../ports/signalling-port.js';
-import { isNormalClearing } from './sip-values.js';
 import type { OutgoingLeg } from './outgoing-leg.js';
 import type { Headers, SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';
 
@@ -14,6 +13,8 @@ export interface Incoming {
 }
 
 export interface Leg {
+  /** When the party was last known to send audio in an emergency. Monotonic. */
+  heardMs?: number;
   readonly legId: string;
   incoming?: Incoming;
   /** Whether a ringing response has been sent. */
@@ -102,20 +103,8 @@ export class LegTable {
     }
   }
 
-  /**
-   * Removes a leg and reports that it has ended, unless it was already removed.
-   * @param text The Reason header of the BYE.
-   */
-  ended(legId: string, cause: string, isLost = false, text = ''): void {
-    if (this.remove(legId) === undefined) return;
-    const isAbnormal = !isNormalClearing(text);
-    this.emit({
-      kind: 'ended',
-      legId,
-      cause,
-      isLost,
-      ...(isAbnormal && { isAbnormal }),
-      ...(text !== '' && { text }),
-    });
+  /** Removes a leg and reports that it has ended, unless it was already removed. */
+  ended(legId: string, end: Omit<Extract<LegEvent, { kind: 'ended' }>, 'kind' | 'legId'>): void {
+    if (this.remove(legId) !== undefined) this.emit({ kind: 'ended', legId, ...end });
   }
 }

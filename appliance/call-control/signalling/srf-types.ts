@@ -18,6 +18,8 @@ export interface SrfMessage {
 
 export interface SrfRequest extends SrfMessage, EventEmitter {
   readonly method: string;
+  /** `application` for a BYE that the engine has sent on its own initiative. */
+  readonly source: 'network' | 'application';
   readonly uri: string;
   readonly protocol: string;
   /** The local address and port, e.g. `10.77.0.11:5060`. */

@@ -5,7 +5,7 @@
  *
  * Wardline extensions, which drachtio-srf never sends: `adopt`, `dialogs` and `payload` (replacing a crashed
  * application); `read`, `take` and `forget` (moving a dialog to another service address); `elsewhere` (an INVITE that
- * the application cannot serve). Extension messages are only ever sent to an application that requested them.
+ * the application cannot serve); `keep` (a session whose audio flows). Extension messages are only ever sent to an application that requested them.
  */
 import { codeAt } from '../message/code-at.js';
 import { isUtf8 } from 'node:buffer';
@@ -133,7 +133,14 @@ export interface FallbackCommand extends Addressed {
 }
 
 /** Wardline extensions to the drachtio protocol. */
+/** For a short time, a missing ACK or session refresh does not end the dialog. */
+export interface KeepDialogCommand extends Addressed {
+  readonly type: 'keep';
+  readonly dialogId: string;
+}
+
 export type DialogCommand =
+  | KeepDialogCommand
   | AdoptCommand
   | ListDialogsCommand
   | StorePayloadCommand
@@ -325,6 +332,7 @@ const PARSERS = new Map<string, (message: Message) => ControlCommand>([
   ['payload', parsePayload],
   ['read', (message) => ({ type: 'read', id: message.id, dialogId: dialogIdOf(message) })],
   ['take', ({ id, fields, text }) => ({ type: 'take', id, addressId: fields[0] ?? '', record: text })],
+  ['keep', (message) => ({ type: 'keep', id: message.id, dialogId: dialogIdOf(message) })],
   ['forget', (message) => ({ type: 'forget', id: message.id, dialogId: dialogIdOf(message) })],
 ]);
 

@@ -216,6 +216,7 @@ export class SipEngine {
       case 'dialogs':
       case 'forget':
       case 'payload':
+      case 'keep':
       case 'read':
       case 'take':
         this.#dialogs.run(application, command);

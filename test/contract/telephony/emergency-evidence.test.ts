@@ -204,6 +204,17 @@ spec("the BYE of an emergency caller's carrier", (it) => {
     assert.equal([site.outcomes, site.callbacks], [['conversation'], []]);
   });
 
+  for (const [cause, isLost] of [
+    ['ACK timeout', true],
+    ['internal error', false],
+  ] as const)
+    it(`is not imitated by an end that Wardline has caused: ${cause}`, async () => {
+      const { site, caller } = await talk(32_000);
+      site.emit(caller, { kind: 'ended', legId: caller.legId, cause, by: 'wardline', isLost });
+      await assertInTime(site, () => site.rings(AGENT));
+      assert.equal([site.outcomes, site.callbacks.length], [['open'], 1]);
+    });
+
   it('does not make an agent dial a forbidden number', async () => {
     const { site, caller } = await talk(0, '+882169000101');
     await site.bye(caller);

@@ -53,7 +53,7 @@ spec('classification of an ended caller leg', { deadlineMs: 30_000 }, (it, befor
   let peer: RawSipPeer;
 
   before(async (t) => {
-    const config = { limits: { trustedSources: ['127.0.0.0/8'] } };
+    const config = { limits: { trustedSources: ['127.0.0.0/8'] }, timers: { t1Ms: 50 } };
     engine = await EngineProcess.start({ config });
     t.defer(() => engine.kill());
     const { address: host, port } = engine.control;
@@ -76,13 +76,13 @@ spec('classification of an ended caller leg', { deadlineMs: 30_000 }, (it, befor
       return event?.kind === 'ended' ? event : notYet(listener.events);
     });
 
-  async function talk(): Promise<{ readonly caller: RawDialog; readonly legId: string }> {
+  async function talk(isAckLost = false): Promise<{ readonly caller: RawDialog; readonly legId: string }> {
     const caller = RawDialog.calling({ peer, engine: engine.at() });
     const invite = caller.invite();
     const legId = await legOf(caller);
     assert.ok(await signalling.answer(legId, sdp()));
     caller.learn(await caller.response(invite, 200));
-    caller.ack(invite);
+    if (!isAckLost) caller.ack(invite);
     return { caller, legId };
   }
 
@@ -99,8 +99,8 @@ spec('classification of an ended caller leg', { deadlineMs: 30_000 }, (it, befor
     assert.ok((await endOf(legId)).isLost);
   });
 
-  it('treats a BYE as abnormal unless each of its Reason headers has a normal cause', async () => {
-    for (const [isAbnormal, ...reasons] of [
+  it('puts a BYE down to the network unless each of its Reason headers has a normal cause', async () => {
+    for (const [isByNetwork, ...reasons] of [
       [false],
       [false, 'Q.850;cause=16;text="Normal call clearing"'],
       [true, 'Q.850;cause=41'],
@@ -109,7 +109,28 @@ spec('classification of an ended caller leg', { deadlineMs: 30_000 }, (it, befor
     ] as const) {
       const { caller, legId } = await talk();
       await caller.exchange('BYE', 200, { headers: reasons.map((reason) => ['Reason', reason] as const) });
-      assert.is((await endOf(legId)).isAbnormal === true, isAbnormal, reasons.join());
+      assert.is((await endOf(legId)).by, isByNetwork ? 'network' : 'party', reasons.join());
+    }
+  });
+
+  it("puts the engine's BYE for a lost ACK down to Wardline despite its normal cause, and spares a kept leg", async () => {
+    const kept = await talk(true);
+    signalling.keepDialog(kept.legId);
+    const { by, isLost, text } = await endOf((await talk(true)).legId);
+    assert.equal([by, isLost, text], ['wardline', true, 'SIP;cause=200;text="ACK timeout"']);
+    await kept.caller.exchange('BYE', 200);
+    assert.is((await endOf(kept.legId)).by, 'party');
+  });
+
+  it('treats a 408 response to a re-INVITE as a lost line, unless the leg is kept', async () => {
+    for (const isKept of [false, true]) {
+      const { caller, legId } = await talk();
+      if (isKept) signalling.keepDialog(legId);
+      const asked = signalling.renegotiate(legId, sdp()).catch(() => 'refused');
+      caller.answer(await caller.incoming('INVITE'), 408);
+      assert.is(await asked, 'refused');
+      if (isKept) await caller.exchange('BYE', 200);
+      assert.is((await endOf(legId)).by, isKept ? 'party' : 'network');
     }
   });
 

@@ -455,7 +455,7 @@ spec('licences and training', { deadlineMs: 120_000 }, (it, before) => {
       control.triggers.trigger(callId, { kind: 'key', key, departmentId: 'reception' });
       await clock.advance(500);
       const seatIds = control.acd.state.entries[callId]?.offer?.seatIds ?? [];
-      control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+      control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'hung up' });
       await clock.advance(500);
       return seatIds;
     };

@@ -356,6 +356,7 @@ export class FakeCallNode {
         report('UPDATE', legId);
       },
       confirmDialog: () => Promise.resolve(),
+      keepDialog: () => undefined,
       pingDialog: () => Promise.resolve('responded'),
       answerWithOffer: (legId) => {
         report('200', legId);
@@ -400,7 +401,8 @@ export class FakeCallNode {
       joinTo: sdp,
       renew: sdp,
       answerAlone: ({ legTag: legId }) => {
-        if (this.hangsUpBeforeAnswer) this.control.sip.onLeg({ kind: 'ended', legId, cause: 'hung up' });
+        if (this.hangsUpBeforeAnswer)
+          this.control.sip.onLeg({ kind: 'ended', legId, by: 'party', cause: 'hung up' });
         return sdp().then(() => undefined);
       },
       unblock: done,

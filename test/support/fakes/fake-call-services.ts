@@ -24,6 +24,7 @@ export const noopSignalling: SignallingPort = {
   resumeRemotely: () => false,
   probeDialog: () => undefined,
   confirmDialog: () => Promise.resolve(),
+  keepDialog: () => undefined,
   pingDialog: () => Promise.resolve('responded'),
   notifyReferral: () => undefined,
   addressOf: () => undefined,

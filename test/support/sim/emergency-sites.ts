@@ -136,7 +136,7 @@ export class EmergencySites {
 
   hangUp(leg: ModelLeg, cause = 'hung up'): void {
     leg.state = 'over';
-    this.emit(leg, { kind: 'ended', legId: leg.legId, cause });
+    this.emit(leg, { kind: 'ended', legId: leg.legId, by: 'party', cause });
   }
 
   emit({ homeNodeId }: ModelLeg, event: LegEvent): void {

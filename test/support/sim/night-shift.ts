@@ -81,8 +81,8 @@ export class NightShift extends EmergencySites {
   /** @param reason The BYE's Reason header. */
   async bye(leg: ModelLeg, reason = ''): Promise<void> {
     leg.state = 'over';
-    const [isLost, isAbnormal] = [reason.includes('408'), !isNormalClearing(reason)];
-    this.emit(leg, { kind: 'ended', legId: leg.legId, cause: 'hung up', isLost, isAbnormal });
+    const by = isNormalClearing(reason) ? 'party' : 'network';
+    this.emit(leg, { kind: 'ended', legId: leg.legId, cause: 'hung up', by, isLost: reason.includes('408') });
     await this.clock.advance(STEP_MS);
   }
 }

@@ -208,7 +208,9 @@ export class SipEngineModel {
     const { legId, phase, owner } = leg;
     this.drop(leg);
     owner?.emit(
-      phase === 'outgoing' ? { kind: 'failed', legId, status } : { kind: 'ended', legId, cause: 'BYE' },
+      phase === 'outgoing'
+        ? { kind: 'failed', legId, status }
+        : { kind: 'ended', legId, by: 'party', cause: 'BYE' },
     );
   }
 
@@ -497,7 +499,7 @@ export class SignallingModel implements SignallingPort {
     if (leg?.phase !== 'up') throw new Error('the leg has ended');
     if (leg.line.state !== 'over') return sdp;
     this.#engine.drop(leg);
-    this.emit({ kind: 'ended', legId, cause: '481' });
+    this.emit({ kind: 'ended', legId, by: 'network', cause: '481' });
     throw new Error('the remote party no longer has the dialog');
   }
 
@@ -525,6 +527,10 @@ export class SignallingModel implements SignallingPort {
 
   confirmDialog(): Promise<void> {
     return Promise.resolve();
+  }
+
+  keepDialog(): void {
+    // The model has no SIP timers.
   }
 
   pingDialog(): Promise<'responded'> {

@@ -29,7 +29,7 @@ export function adoptCall(state: CallState, alive: ReadonlySet<string>, nowWallM
   let { state: now, effects } = draft.toTransition();
   for (const { legId, isAnswered } of legsOf(state)) {
     if (!isAnswered || alive.has(legId)) continue;
-    const next = nextCallState(now, { kind: 'legEnded', legId, isAbnormal: true }, nowWallMs);
+    const next = nextCallState(now, { kind: 'legEnded', legId, by: 'wardline' }, nowWallMs);
     now = next.state;
     effects = [...effects, ...next.effects];
   }

@@ -43,12 +43,12 @@ export function isInConversation(call: CallState, nowWallMs: number): boolean {
 /** @returns Undefined if the emergency stays open, and for an ordinary call. */
 export function decideOutcome(
   call: CallState,
-  { legId, isLost, isAbnormal }: Extract<CallEvent, { kind: 'legEnded' }>,
+  { legId, by }: Extract<CallEvent, { kind: 'legEnded' }>,
   nowWallMs: number,
 ): EmergencyOutcome | undefined {
   const helper = findHelperLeg(call);
   const isParty = legId === call.caller.legId || legId === call.other?.legId;
-  if (helper === undefined || !isParty || isLost === true || isAbnormal === true) return undefined;
+  if (helper === undefined || !isParty || by !== 'party') return undefined;
   // The caller may have given up on a phone that has just died. The phone's own BYE shows that it has not.
   const mayBeDead = helper.legId === call.overdueLegId && legId !== helper.legId;
   const isFinished = isInConversation(call, nowWallMs) && !mayBeDead;

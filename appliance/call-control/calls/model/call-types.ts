@@ -5,7 +5,7 @@
 import type { GuestRole } from '#cluster/contracts/call-control-conference.js';
 import type { RetentionClass } from '#cluster/contracts/recorder.js';
 import type { KeypadSurvey } from '#cluster/contracts/surveys.js';
-import type { EarlyMedia } from '../../ports/signalling-port.js';
+import type { EarlyMedia, EndedBy } from '../../ports/signalling-port.js';
 import type { RtpEndpoint } from '../../ports/tap-port.js';
 
 export type Party =
@@ -493,13 +493,12 @@ export type CallEvent =
   /**
    * The leg ended by BYE, CANCEL, session timer or connection failure.
    * @property isLost Whether it was dropped rather than hung up.
-   * @property isAbnormal Whether its cause is unknown, or anything but normal clearing. Matters only in an emergency.
    */
   | {
       readonly kind: 'legEnded';
       readonly legId: string;
+      readonly by: EndedBy;
       readonly isLost?: boolean;
-      readonly isAbnormal?: boolean;
     }
   /**
    * A re-INVITE or UPDATE that we have answered.

@@ -348,11 +348,7 @@ function legEnded(draft: CallDraft, event: LegEnded): void {
   const emergencyOutcome = decideOutcome(draft.state, event, draft.nowWallMs);
   if (emergencyOutcome !== undefined) draft.change({ emergencyOutcome });
   const { callback } = draft.state;
-  if (
-    connected !== undefined &&
-    callback !== undefined &&
-    (event.isLost === true || event.isAbnormal === true)
-  )
+  if (connected !== undefined && callback !== undefined && event.by !== 'party')
     draft.change({ callback: { ...callback, wasCutOff: true } });
   if (connected !== undefined && (event.isLost === true || leavesEmergencyOpen(draft.state, event)))
     onConnectedLegLost(draft, connected);
@@ -360,10 +356,10 @@ function legEnded(draft: CallDraft, event: LegEnded): void {
 }
 
 /** Whether the end of this connected leg counts as a dropped line, because it has not finished the emergency. */
-function leavesEmergencyOpen(call: CallState, { legId, isAbnormal }: LegEnded): boolean {
+function leavesEmergencyOpen(call: CallState, { legId, by }: LegEnded): boolean {
   if (findEmergencyLeg(call) === undefined || call.emergencyOutcome !== undefined) return false;
   // The agent has probably reached a mailbox, which must not be put on the ladder. The callback is tried again.
-  return !(isCallingBack(call, legId) && findHelperLeg(call) !== undefined && isAbnormal !== true);
+  return !(isCallingBack(call, legId) && findHelperLeg(call) !== undefined && by === 'party');
 }
 
 function hungUp(draft: CallDraft, event: LegEnded): void {

@@ -92,6 +92,9 @@ export class DialogCommands {
           ? writeNok(ids, 'the dialog is not confirmed')
           : writeAdopted(ids, JSON.parse(record));
       }
+      case 'keep':
+        keeper.keep(dialog);
+        return writeOk(ids);
       case 'forget':
         keeper.end(dialog);
         return writeOk(ids);

@@ -34,6 +34,8 @@ export interface PendingSuccess {
 
 /** Default duration of a subscription without Expires. */
 const SUBSCRIPTION_SECONDS = 3600;
+/** How long one `keep` command counts. Longer than 64 * T1, so that any audio since a 2xx stands in for its ACK. */
+const KEEP_MS = 40_000;
 
 class SessionClock implements TimerTarget {
   readonly dialog: Dialog;
@@ -65,6 +67,8 @@ export class DialogKeeper {
   /** Application commands deferred until the dialog's initial ACK arrives. */
   readonly #afterAck = new Map<Dialog, (() => void)[]>();
   readonly #sessions = new Map<Dialog, SessionClock>();
+  /** Monotonic. Not replicated, because the application repeats the command sooner than a resumed timer expires. */
+  readonly #keptUntilMs = new WeakMap<Dialog, number>();
   #requests: OwnRequests | undefined;
 
   constructor(context: EngineContext, routes: DialogRoutes) {
@@ -100,13 +104,30 @@ export class DialogKeeper {
     for (const dialog of this.#context.dialogs) this.publish(dialog);
   }
 
-  /** Retransmits a 2xx that is about to be sent until `acknowledge`. Without an ACK the dialog is ended (13.3.1.4). */
+  /** Records the application's evidence that the peer is there, such as its audio. It outweighs the peer's silence in SIP. */
+  keep(dialog: Dialog): void {
+    this.#keptUntilMs.set(dialog, this.#context.clock.monotonicMs() + KEEP_MS);
+  }
+
+  isKept(dialog: Dialog): boolean {
+    return this.#context.clock.monotonicMs() < (this.#keptUntilMs.get(dialog) ?? -Infinity);
+  }
+
+  /**
+   * Retransmits a 2xx that is about to be sent until `acknowledge`. Without an ACK the dialog is ended (13.3.1.4), unless
+   * it is kept.
+   */
   awaitAck(dialog: Dialog, success: PendingSuccess): void {
     const { wheel, settings, clock } = this.#context;
     const send = (): void => {
       this.#sendAgain(dialog, success);
     };
     const onGivenUp = (): void => {
+      if (this.isKept(dialog)) {
+        this.acknowledge(dialog, success.seq);
+        this.runAfterAck(dialog);
+        return;
+      }
       this.#forgetSuccesses(dialog);
       this.endByEngine(dialog, { cause: 200, text: 'ACK timeout', record: 'ack-timeout' });
     };
@@ -218,6 +239,11 @@ export class DialogKeeper {
     if (sessionTimer === undefined || dialog.isOver) return;
     if (dialog.kind === 'SUBSCRIBE') this.end(dialog);
     else if (sessionTimer.isRefresher) this.#requests?.refresh(dialog);
+    else if (this.isKept(dialog))
+      this.setSessionTimer(dialog, {
+        ...sessionTimer,
+        deadlineWallMs: this.#context.clock.wallMs() + KEEP_MS,
+      });
     else this.endByEngine(dialog, { cause: 408, text: 'Session timer expired', record: 'session-expired' });
   };
 

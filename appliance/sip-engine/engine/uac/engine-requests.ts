@@ -158,7 +158,9 @@ export class EngineRequests implements OwnRequests {
       this.#parts.keeper.publish(dialog);
       return;
     }
-    if (status === 408 || status === 481) this.#parts.keeper.endByEngine(dialog, REFRESH_FAILED);
+    const { keeper } = this.#parts;
+    if (status === 408 && keeper.isKept(dialog)) reschedule(4, {});
+    else if (status === 408 || status === 481) keeper.endByEngine(dialog, REFRESH_FAILED);
     else if (response === undefined) this.#onUnreachable(dialog, reschedule);
     else this.#refreshLater(dialog, status, response, reschedule);
   }
@@ -174,7 +176,8 @@ export class EngineRequests implements OwnRequests {
     const { interval, lostSinceMs = nowMs } = sessionTimer;
     // The first refresh is due at half the interval, so half of it remains.
     const isExpired = nowMs - lostSinceMs >= (interval * 1000) / 2;
-    if (isExpired) this.#parts.keeper.endByEngine(dialog, REFRESH_FAILED);
+    if (isExpired && !this.#parts.keeper.isKept(dialog))
+      this.#parts.keeper.endByEngine(dialog, REFRESH_FAILED);
     else reschedule(4, { lostSinceMs });
   }
 

@@ -65,7 +65,7 @@ spec('BLF', (it) => {
     assert.is(await lamp(), 'early');
     b.answers(`${callId}-1`);
     assert.is(await lamp(), 'confirmed');
-    b.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    b.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'hung up' });
     assert.is(await lamp(), 'terminated');
   });
 
@@ -77,7 +77,7 @@ spec('BLF', (it) => {
     const callId = a.calls(PATIENT, MAIN);
     await clock.advance(SOON_MS);
     a.control.sip.onEngine(false);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'hung up' });
     await clock.advance(SOON_MS);
     // The NOTIFY was lost because the engine was unavailable.
     a.notices.clear();
@@ -239,7 +239,7 @@ spec('an agent who goes ready by feature code', (it) => {
       await clock.advance(SOON_MS);
       assert.is(a.control.seats.list().find(({ extension }) => extension === '8005')?.state, 'ready');
       assert.not.ok(a.recorded.includes(`INVITE ${callId}-1`), 'the agent is still hearing the confirmation');
-      pair[node].control.sip.onLeg({ kind: 'ended', legId: `${dialled}-0`, cause: 'hung up' });
+      pair[node].control.sip.onLeg({ kind: 'ended', legId: `${dialled}-0`, by: 'party', cause: 'hung up' });
       await clock.advance(SOON_MS);
       assert.ok(a.recorded.includes(`INVITE ${callId}-1`));
     });
@@ -394,7 +394,7 @@ spec("an INVITE that arrives before the partner's call state", (it) => {
       a.disconnect();
       b.recorded.length = 0;
       b.receiveInvite(callId, left.sipCallId, PATIENT, MAIN, 'a');
-      b.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'cancelled' });
+      b.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'cancelled' });
       if (areRecordsRead) b.control.recovery.expect([left], new Map());
       await clock.advance(1000);
       assert.equal(b.control.calls.states, []);
@@ -436,7 +436,7 @@ spec('handling times', (it) => {
     await clock.advance(SOON_MS);
     a.answers(`${callId}-1`);
     await clock.advance(60_000);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'hung up' });
     await clock.advance(SOON_MS);
     const learned = a.control.acd.state.handling;
     assert.is(Object.keys(learned).length, 1);
@@ -884,7 +884,7 @@ spec('a transfer that the target does not answer', (it) => {
     const { clock, a, callId } = await openConnectedCall();
     a.register('8003');
     assert.is(a.control.sip.onReferral(`${callId}-1`, { number: '8003', replaced: undefined }), 202);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-1`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-1`, by: 'party', cause: 'hung up' });
     await clock.advance(SOON_MS);
     await meanwhile(a);
     a.control.sip.onLeg({ kind: 'failed', legId: `${callId}-2`, status: 480 });
@@ -975,7 +975,13 @@ spec("an agent's phone that loses power during a call", (it) => {
   it('has its patient offered to a colleague', async () => {
     const { clock, a, b, callId } = await openConnectedCall();
     await logIn(b, '8006', '1006');
-    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-1`, cause: 'forgotten', isLost: true });
+    a.control.sip.onLeg({
+      kind: 'ended',
+      legId: `${callId}-1`,
+      by: 'network',
+      cause: 'forgotten',
+      isLost: true,
+    });
     await clock.advance(SOON_MS);
     assert.ok(a.recorded.includes(`INVITE ${callId}-2`), a.recorded.join());
     assert.not.ok(a.recorded.includes(`end ${callId}-0`));
@@ -991,7 +997,13 @@ spec('a patient whose call is dropped', (it) => {
     const { clock, a, callId } = await openConnectedCall();
     a.calls(OTHER, MAIN);
     await clock.advance(SOON_MS);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'no answer', isLost });
+    a.control.sip.onLeg({
+      kind: 'ended',
+      legId: `${callId}-0`,
+      by: isLost ? 'network' : 'party',
+      cause: 'no answer',
+      isLost,
+    });
     return a.control.queue.waiting.map(
       ({ callback }) => `${callback?.number ?? 'on the line'} ${callback?.reason ?? ''}`,
     );
@@ -1011,7 +1023,7 @@ spec('an emergency caller who hangs up before being answered', (it) => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'hung up' });
     assert.is(a.control.queue.waiting[0]?.callback?.number, PATIENT);
     const again = a.calls(PATIENT, MAIN);
     const [entry, ...others] = a.control.queue.waiting;
@@ -1022,7 +1034,7 @@ spec('an emergency caller who hangs up before being answered', (it) => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'hung up' });
     a.control.lines.isFull = () => true;
     const [other, again] = [a.calls(OTHER, MAIN), a.calls(PATIENT, MAIN)];
     await clock.advance(SOON_MS);
@@ -1036,7 +1048,7 @@ spec('an emergency caller who hangs up before being answered', (it) => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'hung up' });
     const { telephony, routing } = parseExampleCalls(parseSite(exampleSite()));
     const hours = { weekly: [], exceptions: [] };
     const departments = routing.departments.map((one) => ({ ...one, hours }));
@@ -1057,7 +1069,7 @@ spec('an emergency caller who hangs up before being answered', (it) => {
       await clock.advance(SOON_MS);
       const callId = a.calls(PATIENT, EMERGENCY);
       await clock.advance(SOON_MS);
-      a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+      a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'hung up' });
       await clock.advance(SOON_MS);
       const waiting = a.control.queue.waiting.map((entry) => [entry.callId, entry.emergency !== undefined]);
       assert.equal(waiting, hasAnswer ? [] : [[again, true]]);
@@ -1109,7 +1121,7 @@ spec('an emergency caller who hangs up before being answered', (it) => {
       assert.ok(left);
       a.disconnect();
       b.receiveInvite(callId, left.sipCallId, PATIENT, EMERGENCY, 'a');
-      b.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause });
+      b.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause });
       b.control.recovery.expect([left], new Map());
       await clock.advance(SOON_MS);
       const isCalledBack = b.control.queue.waiting.some(({ callback }) => callback?.number === PATIENT);
@@ -1121,7 +1133,7 @@ spec('an emergency caller who hangs up before being answered', (it) => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'sent elsewhere' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'sent elsewhere' });
     assert.equal(a.control.queue.waiting, []);
   });
 
@@ -1130,7 +1142,7 @@ spec('an emergency caller who hangs up before being answered', (it) => {
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
     a.control.triggers.undo(callId);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'hung up' });
     assert.equal(a.control.queue.waiting, []);
   });
 });
@@ -1161,13 +1173,13 @@ spec('a patient with a pending callback', (it) => {
     const asked = a.calls(OTHER, MAIN);
     await clock.advance(SOON_MS);
     a.control.sip.onLeg({ kind: 'key', legId: `${asked}-0`, key: '2' });
-    a.control.sip.onLeg({ kind: 'ended', legId: `${asked}-0`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${asked}-0`, by: 'party', cause: 'hung up' });
     const [kept] = a.control.queue.waiting;
     assert.ok(kept);
     a.calls('13700137000', MAIN);
     const again = a.calls(`86${OTHER}`, MAIN);
     assert.equal([a.control.queue.waiting[0]?.callId, a.control.queue.waiting.length], [again, 2]);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${again}-0`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${again}-0`, by: 'party', cause: 'hung up' });
     assert.is(a.control.queue.waiting[0]?.callback?.reason, 'requested');
   });
 });
@@ -1175,7 +1187,13 @@ spec('a patient with a pending callback', (it) => {
 spec('calling back a dropped call', (it) => {
   async function openCallback(patient: string, dialled: string) {
     const { clock, a, callId } = await openConnectedCall(patient, dialled);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'no answer', isLost: true });
+    a.control.sip.onLeg({
+      kind: 'ended',
+      legId: `${callId}-0`,
+      by: 'network',
+      cause: 'no answer',
+      isLost: true,
+    });
     /**
      * Waits for wrap-up to end and answers at the agent's seat.
      * @returns The URI at which the patient is called.
@@ -1290,7 +1308,7 @@ spec('an emergency that no seat can take without rtpengine', (it) => {
     const isSentElsewhere = async (): Promise<boolean> => {
       const legId = `${a.calls(PATIENT, EMERGENCY, 'a', 'm=audio 4000 RTP/SAVP 8')}-0`;
       await clock.advance(SOON_MS);
-      a.control.sip.onLeg({ kind: 'ended', legId, cause: 'cancelled' });
+      a.control.sip.onLeg({ kind: 'ended', legId, by: 'party', cause: 'cancelled' });
       return a.recorded.includes(`elsewhere ${legId}`);
     };
     assert.is(await isSentElsewhere(), true);
@@ -1363,7 +1381,7 @@ spec('concurrent call limits', (it) => {
       const status = a.control.sip.onReferral(`${callId}-0`, { number: PATIENT, replaced: undefined });
       await clock.advance(SOON_MS);
       a.answers(`${callId}-2`);
-      a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+      a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'hung up' });
       await clock.advance(SOON_MS);
       return status;
     };

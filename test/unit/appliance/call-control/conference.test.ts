@@ -119,7 +119,7 @@ spec('conference commands', (it) => {
     await wait(1500);
     assert.ok(call().mixing);
     assert.equal(node.control.conferences.alarms, []);
-    node.control.sip.onLeg({ kind: 'ended', legId: 'a1-0', cause: 'BYE' });
+    node.control.sip.onLeg({ kind: 'ended', legId: 'a1-0', by: 'party', cause: 'BYE' });
     await wait();
     assert.ok(node.recorded.includes('end a1-g1'));
     assert.equal([node.control.seats.isBusy('seat-8005'), mixer.conferences], [false, []]);

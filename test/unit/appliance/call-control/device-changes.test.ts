@@ -77,7 +77,7 @@ spec('a change to the phones', (it) => {
       ['talking'],
     );
     assert.is(a.logins.at(-1)?.agentId, null);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'hung up' });
     await pass();
     assert.is(a.records.get(callId), 'completed');
     for (const node of [a, b]) assert.is.not(node.control.acd.state.seats[SEAT]?.isReachable, true);
@@ -94,7 +94,7 @@ spec('a change to the phones', (it) => {
       await pass();
     }
     assert.equal([stateAtB()?.dispatchNode, stateAtB()?.state], ['b', 'talking']);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'hung up' });
     await pass();
     assert.is(stateAtB()?.state, 'wrapUp');
   });

@@ -108,7 +108,12 @@ spec('automated calls', (it) => {
       site.node.played.map((text) => text.length),
       [59, 11, 59, 11, 'dialerGoodbye'.length],
     );
-    site.node.control.sip.onLeg({ kind: 'ended', legId: await site.answerOne(), cause: 'hung up' });
+    site.node.control.sip.onLeg({
+      kind: 'ended',
+      legId: await site.answerOne(),
+      by: 'party',
+      cause: 'hung up',
+    });
     await site.clock.advance(POLL_MS);
     assert.equal(site.outcomes, ['answered', 'hungUp']);
   });

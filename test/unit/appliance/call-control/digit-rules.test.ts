@@ -77,7 +77,7 @@ function openNode(main: Changes = {}, backup = main) {
 
 async function abandonEmergency({ node, call, soon }: ReturnType<typeof openNode>, caller: string) {
   const state = await call(caller, EMERGENCY);
-  node.control.sip.onLeg({ kind: 'ended', legId: state()!.caller.legId, cause: 'hung up' });
+  node.control.sip.onLeg({ kind: 'ended', legId: state()!.caller.legId, by: 'party', cause: 'hung up' });
   await soon();
 }
 
@@ -231,7 +231,13 @@ spec('an emergency callback', (it) => {
     await logIn();
     await answer();
     await answer();
-    node.control.sip.onLeg({ kind: 'ended', legId: lastLeg(), cause: 'hung up', isLost: true });
+    node.control.sip.onLeg({
+      kind: 'ended',
+      legId: lastLeg(),
+      by: 'network',
+      cause: 'hung up',
+      isLost: true,
+    });
     await soon();
     assert.equal(
       Object.values(node.control.acd.state.entries).map(({ callback }) => callback?.number),

@@ -337,7 +337,13 @@ spec('an emergency at a fenced node', (it) => {
   it('is called back by the DR site if its line is lost during the conversation', async () => {
     const { sites, a, d, caller } = await callFencedNode();
     await sites.answer('8001');
-    sites.emit(caller, { kind: 'ended', legId: caller.legId, cause: 'session expired', isLost: true });
+    sites.emit(caller, {
+      kind: 'ended',
+      legId: caller.legId,
+      by: 'network',
+      cause: 'session expired',
+      isLost: true,
+    });
     await sites.clock.advance(3000);
     assert.equal([callbacksOf(a), callbacksOf(d)], [0, 1]);
   });

@@ -46,7 +46,7 @@ async function openNode() {
     return callId;
   };
   const hangUp = async (legId: string): Promise<void> => {
-    node.control.sip.onLeg({ kind: 'ended', legId, cause: 'hung up' });
+    node.control.sip.onLeg({ kind: 'ended', legId, by: 'party', cause: 'hung up' });
     await clock.advance(SOON_MS);
   };
   return { clock, node, connectCall, hangUp };

@@ -28,7 +28,7 @@ async function openRinging() {
     return soon();
   };
   const end = (legId: string): Promise<void> => {
-    a.control.sip.onLeg({ kind: 'ended', legId, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId, by: 'party', cause: 'hung up' });
     return soon();
   };
   const call = (id = callId) => a.control.calls.sessions.get(id)!.state;

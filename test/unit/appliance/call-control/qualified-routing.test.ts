@@ -153,13 +153,13 @@ spec('routing by qualification', (it) => {
     );
     const before = await dial('01065129000', '3');
     assert.equal(ringing(before), ['seat-8010']);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${before}-0`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${before}-0`, by: 'party', cause: 'hung up' });
     await poll(undefined, 10_000);
     const clinical = await dial('01065129000', '3');
     assert.equal(ringing(clinical), []);
     const appointment = await dial('01065129114');
     assert.equal(ringing(appointment), ['seat-8010']);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${appointment}-0`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${appointment}-0`, by: 'party', cause: 'hung up' });
     await poll({ '1010': holding({}) });
     assert.equal(ringing(clinical), ['seat-8010']);
   });

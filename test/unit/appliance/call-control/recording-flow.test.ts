@@ -102,7 +102,7 @@ async function openNode(mode: 'always' | 'onDemand' | 'never' = 'always') {
     call,
     answer,
     hangUp: () => (
-      control.sip.onLeg({ kind: 'ended', legId: call().caller.legId, cause: 'hung up' }),
+      control.sip.onLeg({ kind: 'ended', legId: call().caller.legId, by: 'party', cause: 'hung up' }),
       wait()
     ),
     isRinging: () => Object.keys(call().ringing).length > 0,
@@ -140,7 +140,7 @@ spec('call recording', (it) => {
       ['caller', 'callee'],
     );
     const { callId, caller } = call();
-    node.control.sip.onLeg({ kind: 'ended', legId: caller.legId, cause: 'hung up' });
+    node.control.sip.onLeg({ kind: 'ended', legId: caller.legId, by: 'party', cause: 'hung up' });
     await wait();
     assert.equal(recorder.ended, [{ callId, reason: 'ended' }]);
   });
@@ -362,7 +362,7 @@ spec('the transcript of a call', (it) => {
     await say('');
     await say('', { id: 'lost', skipped: 'overload' });
     const finish = begin('再见', { speaker: 'agent' });
-    node.control.sip.onLeg({ kind: 'ended', legId: caller.legId, cause: 'hung up' });
+    node.control.sip.onLeg({ kind: 'ended', legId: caller.legId, by: 'party', cause: 'hung up' });
     await finish();
     const [first, skipped] = node.control.transcripts.read(callId, 'seat-8005', undefined).lines;
     assert.equal(first?.marks, [

@@ -35,7 +35,7 @@ async function openSite() {
         const node = index % 2 === 0 ? a : second;
         const callId = node.calls(`${prefix}${String(10 + index)}`, EMERGENCY);
         await clock.advance(SOON_MS);
-        node.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+        node.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'hung up' });
         await clock.advance(SOON_MS);
       }
     },

@@ -463,7 +463,10 @@ spec('call session', (it) => {
     const bench = new Bench();
     await bench.do(queued, 10_000);
     assert.is(await bench.do({ kind: 'callbackRequested' }), 'place kept, play c-0 callback.wav');
-    assert.is(await bench.do({ kind: 'legEnded', legId: 'c-0' }), 'end c-0, close, closed callback');
+    assert.is(
+      await bench.do({ kind: 'legEnded', legId: 'c-0', by: 'party' }),
+      'end c-0, close, closed callback',
+    );
   });
 
   it('ends the call on an internal error without throwing', async () => {
@@ -697,7 +700,7 @@ spec('call session', (it) => {
     const bench = new Bench();
     await bench.do(queued, 10_000);
     bench.isEndRefused = true;
-    assert.match(await bench.do({ kind: 'legEnded', legId: 'c-0' }, 1000), /closed abandoned/);
+    assert.match(await bench.do({ kind: 'legEnded', legId: 'c-0', by: 'party' }, 1000), /closed abandoned/);
   });
 
   it('retries a rekey until the phone has reconnected', async () => {
@@ -731,7 +734,7 @@ spec('call session', (it) => {
     const bench = await connectWithSrtp();
     const done = bench.call.rekey('fresh');
     for (let turn = 0; turn < 3; turn += 1) await Promise.resolve();
-    bench.call.apply({ kind: 'legEnded', legId: 'c-0' });
+    bench.call.apply({ kind: 'legEnded', legId: 'c-0', by: 'party' });
     await done;
     await bench.clock.advance(0);
     assert.equal([...bench.closed].sort(), ['fresh', 'm']);

@@ -130,7 +130,13 @@ spec('the call report', (it) => {
     const end = async (cause: string, isLost = false) => {
       const callId = node.calls('13800138000', '01065129000');
       await clock.advance(100);
-      node.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause, isLost });
+      node.control.sip.onLeg({
+        kind: 'ended',
+        legId: `${callId}-0`,
+        by: isLost ? 'network' : 'party',
+        cause,
+        isLost,
+      });
       await clock.advance(100);
       return node.reports.get(callId)?.endedBy;
     };
@@ -156,7 +162,7 @@ spec('the call report', (it) => {
       for (const leg of Object.values(session.state.ringing))
         if (leg.target === target) node.control.sip.onLeg({ kind: 'failed', legId: leg.legId, status: 403 });
     }
-    node.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'cancelled' });
+    node.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'cancelled' });
     await clock.advance(10);
     assert.equal(
       node.reports.get(callId)?.findings.map(({ diagnosis }) => diagnosis),

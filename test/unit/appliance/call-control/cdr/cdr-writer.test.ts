@@ -96,7 +96,7 @@ spec('CDR of a call with a survey', (it) => {
       { kind: 'surveyPlanned', survey },
     );
     await clock.advance(20_000);
-    const state = apply({ kind: 'legEnded', legId: 'c-1' });
+    const state = apply({ kind: 'legEnded', legId: 'c-1', by: 'party' });
     const partner = bench({ s1: '1001' });
     await partner.clock.advance(35_000);
     partner.records.onState(state);
@@ -188,14 +188,14 @@ spec('CDR of an emergency', (it) => {
 
   it('stays marked as an emergency when the caller abandons', async () => {
     const { store, apply } = bench();
-    apply({ kind: 'queued', queuePosition: URGENT }, { kind: 'legEnded', legId: 'c-0' });
+    apply({ kind: 'queued', queuePosition: URGENT }, { kind: 'legEnded', legId: 'c-0', by: 'party' });
     assert.is((await store.findCall('c'))?.call.isEmergency, true);
   });
 
   it('is closed by the partner when the node fails between the end of the call and of its CDR', async () => {
     const ended = bench().apply(
       { kind: 'queued', queuePosition: URGENT },
-      { kind: 'legEnded', legId: 'c-0' },
+      { kind: 'legEnded', legId: 'c-0', by: 'party' },
     );
     const partner = bench();
     partner.records.onClosed(ended, 'abandoned', undefined);
@@ -216,7 +216,7 @@ spec("a CDR's report", (it) => {
   it('is stored with the MOS of the worse leg, and a busy callee is no fault', () => {
     const legs = [{ isCaller: true, mos: 4.4 }, { isCaller: false, mos: 2.3 }, { isCaller: false }];
     const report = { findings: [{ isCaller: false, diagnosis: 'busy' }], legs };
-    const end = close({ kind: 'legEnded', legId: 'c-0' }, report);
+    const end = close({ kind: 'legEnded', legId: 'c-0', by: 'party' }, report);
     assert.equal(
       [end?.mos, end?.detail],
       [2.3, { reason: 'refused', callerEncryption: 'sip+rtp', report: JSON.stringify(report) }],

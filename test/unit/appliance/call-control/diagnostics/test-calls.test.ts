@@ -51,7 +51,8 @@ class Bench {
         offerFrom: () => Promise.resolve('offer'),
         joinTo: () => Promise.resolve('answer'),
         close: () => {
-          if (this.hangsUpBeforeAnswer) this.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'hung up' });
+          if (this.hangsUpBeforeAnswer)
+            this.legs.onLeg({ kind: 'ended', legId: 'c-0', by: 'party', cause: 'hung up' });
           return Promise.resolve({});
         },
       },
@@ -188,7 +189,7 @@ spec('a test call with its signed mark', (it) => {
     bench.hasParty = false;
     assert.ok(bench.comesBack('', await dialElsewhere()));
     await bench.take(5000);
-    bench.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'cancelled' });
+    bench.legs.onLeg({ kind: 'ended', legId: 'c-0', by: 'party', cause: 'cancelled' });
     assert.not.match(await bench.take(10_000), 'stranger');
   });
 
@@ -222,7 +223,7 @@ spec('a test call whose mark the carrier has removed', (it) => {
     assert.ok(bench.comesBack());
     assert.is(await bench.take(100), 'returned, 200, heard');
     assert.not.ok(bench.comesBack());
-    bench.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'hung up' });
+    bench.legs.onLeg({ kind: 'ended', legId: 'c-0', by: 'party', cause: 'hung up' });
     assert.is(await bench.take(100), 'end');
   });
 
@@ -285,7 +286,7 @@ spec('a test call whose mark is removed and whose caller ID is replaced', (it) =
     assert.ok(bench.comesBack(REPLACED, changes));
     bench.legs.onLeg({ kind: 'answered', legId: 'n-0', sdp: 'answer' });
     await bench.take(200);
-    bench.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'hung up' });
+    bench.legs.onLeg({ kind: 'ended', legId: 'c-0', by: 'party', cause: 'hung up' });
     assert.not.match(await bench.take(30_000), /stranger|missed/);
   }
 
@@ -293,7 +294,7 @@ spec('a test call whose mark is removed and whose caller ID is replaced', (it) =
   async function callAndHangUp(bench: Bench): Promise<void> {
     assert.ok(bench.comesBack('13800138000', { callId: 'real', legId: 'real-0' }));
     await bench.take(200);
-    bench.legs.onLeg({ kind: 'ended', legId: 'real-0', cause: 'cancelled' });
+    bench.legs.onLeg({ kind: 'ended', legId: 'real-0', by: 'party', cause: 'cancelled' });
   }
 
   it('rings no seat the first time, and is recognised at once from then on', async () => {
@@ -301,7 +302,7 @@ spec('a test call whose mark is removed and whose caller ID is replaced', (it) =
     const first = await dial(bench);
     assert.ok(bench.comesBack(REPLACED));
     assert.is(await bench.take(200), 'testNotice, end, testNotice, INVITE');
-    bench.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'cancelled' });
+    bench.legs.onLeg({ kind: 'ended', legId: 'c-0', by: 'party', cause: 'cancelled' });
     assert.is(await bench.take(2000), '');
     await connect(bench);
     assert.is((await first.running).outcome, 'ok');
@@ -328,7 +329,7 @@ spec('a test call whose mark is removed and whose caller ID is replaced', (it) =
     for (const caller of ['4000000001', '4000000002']) {
       assert.ok(bench.comesBack(caller));
       await bench.take(200);
-      bench.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'cancelled' });
+      bench.legs.onLeg({ kind: 'ended', legId: 'c-0', by: 'party', cause: 'cancelled' });
       assert.not.match(await bench.take(2000), /stranger|missed/);
     }
     assert.is((await running).outcome, 'notReturned');

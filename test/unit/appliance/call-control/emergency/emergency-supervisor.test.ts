@@ -51,7 +51,7 @@ class Scene {
       ties: this.ties,
       legs: {
         endLostLeg: (legId: string) => {
-          this.apply({ kind: 'legEnded', legId });
+          this.apply({ kind: 'legEnded', legId, by: 'party' });
         },
       },
       isFenced: () => false,

@@ -14,6 +14,7 @@ function open(t: TestContext, ...states: readonly CallState[]) {
   const scene = { ping: 'silent', hasAudio: false, isMediaDown: false, isExpected: false };
   const actions = new Set<string>();
   const listeners = new Map<string, (change: object) => void>();
+  const kept = new Set<string>();
   const asked: string[] = [];
   const sessionOf = (state: CallState) => ({
     state,
@@ -36,6 +37,7 @@ function open(t: TestContext, ...states: readonly CallState[]) {
       },
     },
     signalling: {
+      keepDialog: (legId: string) => kept.add(legId),
       pingDialog: async () => scene.ping,
       confirmDialog: async (legId: string) => asked.push(legId),
     },
@@ -47,6 +49,7 @@ function open(t: TestContext, ...states: readonly CallState[]) {
   return {
     scene,
     asked,
+    kept,
     adopt: () => listeners.get('adopted')?.({ call: states[0] }),
     after: async (ms: number) => {
       await clock.advance(ms);
@@ -126,5 +129,25 @@ spec("the agent's phone in an emergency (ADR 89)", (it) => {
       consultation: { ofCallId: 'c', legId: AGENT.legId } as never,
     });
     assert.equal(await after(6000), REPORTED);
+  });
+});
+
+spec("the SIP engine's timeouts", (it) => {
+  it('are suspended for a party that sends audio in an emergency, and for no other', async (t) => {
+    for (const [call, hasAudio, expected] of [
+      [TALKING, true, [AGENT.legId]],
+      [
+        { ...TALKING, name: 'waiting', caller: { ...PATIENT, legId: 'c-1' }, other: undefined },
+        true,
+        ['c-1'],
+      ],
+      [TALKING, false, []],
+      [{ ...TALKING, isEmergency: false }, true, []],
+    ] as const) {
+      const { scene, kept, after } = open(t, call);
+      scene.hasAudio = hasAudio;
+      await after(12_000);
+      assert.equal([...kept], expected);
+    }
   });
 });

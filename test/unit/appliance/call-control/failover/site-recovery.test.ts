@@ -204,7 +204,7 @@ spec('call control at the DR site', (it) => {
     const callId = node.calls(PATIENT, '01065129100');
     await bench.setStandby(true);
     assert.equal([node.control.queue.waiting, bench.seat('8005')], [[], 'ready 1005']);
-    node.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    node.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'hung up' });
     await clock.advance(SOON_MS);
     assert.is(bench.seat('8005'), 'loggedOut');
   });
@@ -370,8 +370,14 @@ spec('call control at the DR site', (it) => {
     await dr.setStandby(false);
     const [lost, ended] = [node.calls(PATIENT, '01065129100'), node.calls('13900139000', '01065129100')];
     await dr.clock.advance(SOON_MS);
-    node.control.sip.onLeg({ kind: 'ended', legId: `${lost}-0`, cause: 'no audio', isLost: true });
-    node.control.sip.onLeg({ kind: 'ended', legId: `${ended}-0`, cause: 'hung up' });
+    node.control.sip.onLeg({
+      kind: 'ended',
+      legId: `${lost}-0`,
+      by: 'network',
+      cause: 'no audio',
+      isLost: true,
+    });
+    node.control.sip.onLeg({ kind: 'ended', legId: `${ended}-0`, by: 'party', cause: 'hung up' });
     await dr.clock.advance(SOON_MS);
     assert.equal(dr.callbackNumbers, [PATIENT]);
   });
@@ -516,7 +522,7 @@ spec('a DR site that is promoted before its store has recovered', (it) => {
     const second = node.calls('13900139000', MAIN);
     await clock.advance(3000);
     assert.is(bench.seat('8005'), 'talking 1005');
-    node.control.sip.onLeg({ kind: 'ended', legId: `${first}-0`, cause: 'hung up' });
+    node.control.sip.onLeg({ kind: 'ended', legId: `${first}-0`, by: 'party', cause: 'hung up' });
     // The agent's wrap-up ends meanwhile.
     await clock.advance(60_000);
     assert.equal([node.recorded.includes(`INVITE ${second}-1`), bench.seat('8005')], [false, 'loggedOut']);

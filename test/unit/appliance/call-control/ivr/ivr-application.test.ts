@@ -384,7 +384,7 @@ spec('the IVR', (it) => {
     const { node, dial, press, wait, steps } = openNode();
     await dial();
     await press('2');
-    node.control.sip.onLeg({ kind: 'ended', legId: 'a1-0', cause: 'hung up' });
+    node.control.sip.onLeg({ kind: 'ended', legId: 'a1-0', by: 'party', cause: 'hung up' });
     await wait(30 * PROMPT_MS);
     assert.equal(
       [steps('ivrExit'), node.records.get('a1')],
@@ -415,7 +415,7 @@ spec('voicemail', (it) => {
     const { node, call, wait, steps, queued } = await leaveMessage();
     assert.equal([node.played, steps('voicemailStarted')], [['voicemail', 'beep'], ['reception']]);
     assert.equal([call().recording?.state, call().tapStreams?.length, queued()], ['recording', 1, []]);
-    node.control.sip.onLeg({ kind: 'ended', legId: 'a1-0', cause: 'hung up' });
+    node.control.sip.onLeg({ kind: 'ended', legId: 'a1-0', by: 'party', cause: 'hung up' });
     await wait();
     assert.equal(queued(), ['reception']);
   });
@@ -506,7 +506,7 @@ spec("a department's mailbox", (it) => {
   it('takes the caller out of the queue after the maximum wait, and keeps that end reason', async () => {
     const { node, wait, steps, queued } = await untilTone(openMailbox('overflow'), '9503');
     assert.equal([steps('voicemailStarted'), queued()], [['reception'], []]);
-    node.control.sip.onLeg({ kind: 'ended', legId: 'a1-0', cause: 'hung up' });
+    node.control.sip.onLeg({ kind: 'ended', legId: 'a1-0', by: 'party', cause: 'hung up' });
     await wait();
     assert.equal([[...node.records.values()], queued()], [['maxWait'], ['reception']]);
   });

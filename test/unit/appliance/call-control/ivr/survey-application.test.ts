@@ -25,7 +25,13 @@ function openNode(id: 'a' | 'b' = 'a', clock = new FakeClock()) {
   const call = (): CallState => node.control.calls.states[0]!;
   const hangUp = (legId = call().other!.legId, isLost = false): Promise<void> => {
     node.played.length = 0;
-    node.control.sip.onLeg({ kind: 'ended', legId, cause: 'hung up', isLost });
+    node.control.sip.onLeg({
+      kind: 'ended',
+      legId,
+      by: isLost ? 'network' : 'party',
+      cause: 'hung up',
+      isLost,
+    });
     return wait();
   };
   return {

@@ -85,7 +85,7 @@ function openNode(id: 'a' | 'b' = 'a', clock = new FakeClock()) {
     type: (text: string) =>
       control.triggers.submitText('a1', { kind: 'text', text, source: 'agent', confidence: 1 }),
     hangUp: () => (
-      control.sip.onLeg({ kind: 'ended', legId: call().caller.legId, cause: 'hung up' }),
+      control.sip.onLeg({ kind: 'ended', legId: call().caller.legId, by: 'party', cause: 'hung up' }),
       wait()
     ),
     utteranceOf,
@@ -136,7 +136,7 @@ spec('a spoken emergency phrase', (it) => {
       const [state, utterance] = [call(), utteranceOf('爸爸昏迷了')];
       let ended = state;
       node.control.events.on('stateChanged', (event) => (ended = event.call));
-      node.control.sip.onLeg({ kind: 'ended', legId: state.caller.legId, cause: 'hung up' });
+      node.control.sip.onLeg({ kind: 'ended', legId: state.caller.legId, by: 'party', cause: 'hung up' });
       await wait();
       assert.is(queued(), '');
       node.control.events.emit('utterance', {

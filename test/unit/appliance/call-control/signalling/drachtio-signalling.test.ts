@@ -220,7 +220,7 @@ spec('drachtio signalling', (it) => {
     signalling.ringBack('c1-0');
     signalling.sendElsewhere('c1-0');
     await waitFor('the leg has ended', () => events.length === 1);
-    assert.equal(events, [{ kind: 'ended', legId: 'c1-0', cause: 'sent elsewhere', isLost: false }]);
+    assert.equal(events, [{ kind: 'ended', legId: 'c1-0', cause: 'sent elsewhere', by: 'wardline' }]);
   });
 
   it('answers OPTIONS with its capabilities (RFC 3261 11.2)', async (t) => {
@@ -240,7 +240,7 @@ spec('drachtio signalling', (it) => {
     engine.reply('UPDATE');
     await waitFor('the UPDATE is resent with credentials', () => events.length === 1);
     const cause = 'the remote party no longer has the dialog';
-    assert.equal(events, [{ kind: 'ended', legId: 'c1-0', cause, isLost: true }]);
+    assert.equal(events, [{ kind: 'ended', legId: 'c1-0', cause, by: 'network', isLost: true }]);
   });
 
   it("counts any response to a ping as a sign of life, except the engine's own, and keeps the leg", async (t) => {
@@ -316,7 +316,13 @@ spec('drachtio signalling', (it) => {
         return isDecided;
       });
       await reported;
-      const lost = { kind: 'ended', legId: 'c1-0', cause: 'the SIP engine has lost the call', isLost: true };
+      const lost = {
+        kind: 'ended',
+        legId: 'c1-0',
+        cause: 'the SIP engine has lost the call',
+        by: 'wardline',
+        isLost: true,
+      };
       assert.equal(events, found === 'nowhere' ? [lost] : []);
     }
   });

@@ -5,7 +5,7 @@ import { AGENT, HELD, PATIENT, SINCE_MS, TALKING } from '../../emergency/call-st
 
 interface Given {
   readonly call?: Partial<CallState>;
-  readonly end?: { readonly legId?: string; readonly isLost?: true; readonly isAbnormal?: true };
+  readonly end?: { readonly legId?: string; readonly by?: 'network' | 'wardline' };
   readonly talkedMs?: number;
 }
 
@@ -25,7 +25,7 @@ cases(
   ({ call, end, talkedMs = 60_000 }: Given) =>
     decideOutcome(
       { ...TALKING, conversation: { legId: AGENT.legId, sinceWallMs: SINCE_MS }, ...call },
-      { kind: 'legEnded', legId: PATIENT.legId, ...end },
+      { kind: 'legEnded', legId: PATIENT.legId, by: 'party', ...end },
       SINCE_MS + talkedMs,
     ),
   [
@@ -39,8 +39,8 @@ cases(
       undefined,
     ],
     ['leaves it open if the helper is no longer heard', { call: { unheardLegId: AGENT.legId } }, undefined],
-    ['leaves it open if the leg was lost', { end: { isLost: true } }, undefined],
-    ['leaves it open after an abnormal end', { end: { isAbnormal: true } }, undefined],
+    ['leaves it open if Wardline has ended the leg', { end: { by: 'wardline' } }, undefined],
+    ['leaves it open if the network has ended the leg', { end: { by: 'network' } }, undefined],
     ['leaves it open if a third party leaves', { end: { legId: 'c-2' } }, undefined],
     ['leaves it open while the agent holds', { call: HELD }, undefined],
     [

@@ -108,7 +108,7 @@ class World {
       } else if (this.#rng.integer(0, 5) === 0)
         can.push(() => {
           this.legs.delete(legId);
-          this.apply({ kind: 'legEnded', legId });
+          this.apply({ kind: 'legEnded', legId, by: 'party' });
         });
     }
     if (this.#answering)

@@ -81,7 +81,7 @@ const offered = (seatId: string): CallEvent => ({ kind: 'seatOffered', offerId: 
 const takes = (legId: string): CallEvent => ({ kind: 'legAnswered', legId, sdp: 'answer' });
 const granted = (seatId: string): CallEvent => ({ kind: 'offerGranted', offerId: 'o', seatId });
 const joined = (legId: string): CallEvent => ({ kind: 'joined', legId });
-const gone = (legId: string): CallEvent => ({ kind: 'legEnded', legId });
+const gone = (legId: string): CallEvent => ({ kind: 'legEnded', legId, by: 'party' });
 
 function waiting(): CallDriver {
   const driver = new CallDriver().do(queued, answered);
@@ -130,7 +130,7 @@ spec('call state machine', (it) => {
   });
 
   it("re-enqueues the patient with the original waiting time when the seat's phone is lost, in either direction", () => {
-    const lost: CallEvent = { kind: 'legEnded', legId: 'c-1', isLost: true };
+    const lost: CallEvent = { kind: 'legEnded', legId: 'c-1', by: 'network', isLost: true };
     const driver = talking();
     driver.nowMs += 60_000;
     assert.is(driver.do(lost).take(), 'seatFree s1 true, enqueue, startMusic c-0, announce reconnecting');
@@ -146,7 +146,7 @@ spec('call state machine', (it) => {
   });
 
   it("ends the call when the caller's line or a directly dialled phone is lost", () => {
-    const lost = (legId: string): CallEvent => ({ kind: 'legEnded', legId, isLost: true });
+    const lost = (legId: string): CallEvent => ({ kind: 'legEnded', legId, by: 'network', isLost: true });
     assert.is(talking().do(lost('c-0')).take(), 'endLeg c-1, seatFree s1 true, close completed');
     const driver = new CallDriver().do({ kind: 'dialled', target: seat('s1') }, takes('c-1'), joined('c-1'));
     driver.take();
@@ -156,7 +156,7 @@ spec('call state machine', (it) => {
   it("hangs up an external party such as an ambulance when the patient's line is lost", () => {
     const driver = waiting().do({ kind: 'externalRequested', target: external }, takes('c-1'), joined('c-1'));
     driver.take();
-    const lost: CallEvent = { kind: 'legEnded', legId: 'c-0', isLost: true };
+    const lost: CallEvent = { kind: 'legEnded', legId: 'c-0', by: 'network', isLost: true };
     assert.is(driver.do(lost).take(), 'endLeg c-1, close completed');
   });
 
@@ -544,7 +544,7 @@ const EVENTS: {
   legFailed: { kind: 'legFailed', legId: 'c-1', status: 480 },
   joined: { kind: 'joined', legId: 'c-1' },
   joinFailed: { kind: 'joinFailed', legId: 'c-1', status: 503 },
-  legEnded: { kind: 'legEnded', legId: 'c-1' },
+  legEnded: { kind: 'legEnded', legId: 'c-1', by: 'party' },
   legRenegotiated: { kind: 'legRenegotiated', legId: 'c-1', sdp: 'new', isHold: true },
   transferRequested: { kind: 'transferRequested', legId: 'c-1', isReferred: true, to: seat('s2') },
   legTaken: { kind: 'legTaken', byLegId: 'c-1', isReferred: true, leg },

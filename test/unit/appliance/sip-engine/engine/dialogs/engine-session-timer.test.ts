@@ -295,7 +295,7 @@ spec('session refreshed by the peer', (it) => {
     bench.clock.jumpWall(3_600_000);
     await bench.advance(100_000);
     assert.is(app.take(), '');
-    await bench.advance(70_000);
+    await bench.advance(80_000);
     assert.is(app.take(), 'unsolicited BYE');
   });
 
@@ -325,4 +325,44 @@ spec('session timers without application involvement', (it) => {
     await bench.advance(10_000_000);
     assert.is(app.take(), '');
   });
+});
+
+spec('a session that the application keeps', (it) => {
+  async function keep({ bench, app }: Pick<CallOnStage, 'bench' | 'app'>, dialogId: string, forMs: number) {
+    for (let keptMs = 0; keptMs < forMs; keptMs += 10_000) {
+      app.command(`keep|${dialogId}`);
+      await bench.advance(10_000);
+    }
+  }
+
+  for (const [fault, refresher] of [
+    ["the peer's refreshes", 'uac'],
+    ['the responses to its refreshes', 'uas'],
+  ] as const)
+    it(`outlasts the loss of ${fault}, and ends once it is no longer kept`, async () => {
+      const on = timed(`200;refresher=${refresher}`);
+      await keep(on, on.dialogId, 600_000);
+      assert.equal(on.bench.times('BYE'), []);
+      await on.bench.advance(70_000);
+      assert.is(on.app.last('unsolicited BYE').dialogId, on.dialogId);
+    });
+
+  it('ends if the peer says that it no longer has the dialog', async () => {
+    const on = timed('200;refresher=uas');
+    await keep(on, on.dialogId, 100_000);
+    on.call.respond(on.phone.last('INVITE'), 481);
+    assert.is(on.app.last('unsolicited BYE').dialogId, on.dialogId);
+  });
+
+  for (const hangsUpAtMs of [10_000, 120_000])
+    it(`outlasts the loss of every ACK, until the application hangs up after ${String(hangsUpAtMs)} ms`, async () => {
+      const on = ringing();
+      on.app.answer('INVITE', 200, {}, SDP);
+      const { dialogId } = on.app.last('sent 200 INVITE');
+      await keep(on, dialogId, hangsUpAtMs);
+      assert.equal(on.bench.times('BYE'), []);
+      on.app.requestInDialog(dialogId, 'BYE');
+      await on.bench.advance(23_000);
+      assert.is(on.phone.last('BYE').header('Reason'), undefined);
+    });
 });
