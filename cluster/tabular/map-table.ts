@@ -39,12 +39,27 @@ export interface Layout extends Mapping {
   readonly headings: readonly string[];
   /** The rows below the headings. */
   readonly entries: readonly TableRow[];
+  /** The lines of totals and signatures, which are no entries. */
+  readonly totalLines: readonly number[];
 }
 
 const ROWS_MAX = 2000;
 /** A title and instructions may precede the headings. */
 const HEADING_ROWS = 10;
 const NO_TABLE: Table = { name: '', rows: [], hiddenRows: 0 };
+
+/** Such as 合计：2人, 共2条记录 or 制表人：王芳, without spaces. */
+const TOTAL =
+  /^(?:(?:[合总小共]计|总人?数|(?:grand|sub)?total)(?:人?数|人次)?[:(]?共?(?:\d{1,5}(?!\d)\D{0,8})?|共\d{1,5}[人条名位例个项行]\D{0,4}|(?:制表|填表|填报|审核|打印|导出)(?:人|时间|日期)?:.*)$/i;
+const COUNT = /^(?:\d{1,5}[人条名位例个项行]?|[-—/]*)$/;
+
+/** A row with anything else, such as a name or a phone number, is an entry, whose faults are reported. */
+function isTotal({ cells }: TableRow): boolean {
+  const texts = cells.map((cell) => plainText(cell.slice(0, 64)).replaceAll(' ', ''));
+  return (
+    texts.every((text) => COUNT.test(text) || TOTAL.test(text)) && texts.some((text) => TOTAL.test(text))
+  );
+}
 
 export function listFields<S extends TObject>({ schema, fields }: ListFormat<S>) {
   const { required = [], properties } = schema as {
@@ -116,8 +131,18 @@ export function decideLayout<S extends TObject>(
   const isEntry = ({ cells }: TableRow): boolean =>
     cells.some((cell, at) => cell !== '' && (columns[at] !== '' || !/^\d{1,3}$/.test(cell))) &&
     (used.length === 0 || used.some((at) => cells[at] !== headings[at]));
-  const entries = table.rows.filter((row) => row.line > headingLine && isEntry(row));
-  return { sheet, table, headingLine, headings, columns, entries };
+  const below = table.rows.filter((row) => row.line > headingLine && isEntry(row));
+  const totals = new Set(below.filter(isTotal));
+  const entries = below.filter((row) => !totals.has(row));
+  return {
+    sheet,
+    table,
+    headingLine,
+    headings,
+    columns,
+    entries,
+    totalLines: [...totals].map(({ line }) => line),
+  };
 }
 
 /**

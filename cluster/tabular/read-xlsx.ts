@@ -178,18 +178,21 @@ function readSheet(xml: Buffer, book: Workbook): Omit<Table, 'name'> {
   const rows = new Map<number, string[]>();
   const hidden = new Set<number>();
   let cells: string[] = [];
-  let [line, column, value, isFormula] = [0, -1, '', false];
+  let [line, column, value, inline, isFormula] = [0, -1, '', '', false];
   walk(xml, budget, (element) => {
     const { name, attributes } = element;
-    value += name === 'v' ? element.text : textOf(element);
-    if (name === 'f') isFormula = true;
+    inline += textOf(element);
+    if (name === 'v') value += element.text;
+    else if (name === 'f') isFormula = true;
     else if (name === 'mergeCell') fillMerged(rows, attributes['ref'] ?? '', budget);
     else if (name === 'c') {
       column = findPlace(attributes['r'])?.column ?? column + 1;
+      // Some writers give an inline string a value too.
+      if (value === '' || (inline !== '' && attributes['t'] === 'inlineStr')) value = inline;
       // A program that writes a formula may leave its result for the spreadsheet to calculate.
       const lacksResult = isFormula && value === '' && attributes['t'] !== 'str';
       put(cells, column, lacksResult ? '#N/A' : cellText(attributes, value.trim(), book), budget);
-      [value, isFormula] = ['', false];
+      [value, inline, isFormula] = ['', '', false];
     } else if (name === 'row') {
       line = Math.max(line + 1, findPlace(`A${attributes['r'] ?? ''}`)?.line ?? 0);
       if (cells.length > 0) {

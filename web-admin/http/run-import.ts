@@ -59,6 +59,9 @@ const ImportPreview = frozen(
     sheet: integer,
     headingLine: integer,
     hiddenRows: integer,
+    totalLines: Type.Array(integer, {
+      description: 'The lines of totals and signatures, which are left out.',
+    }),
     columns: Type.Array(Type.Object({ heading: string, field: string })),
     rows: Type.Array(
       Type.Object({
@@ -194,6 +197,7 @@ export async function runImport<S extends TObject, Result>(
     sheet: layout.sheet,
     headingLine: layout.headingLine,
     hiddenRows: layout.table.hiddenRows,
+    totalLines: layout.totalLines.slice(0, SHOWN.rows),
     columns: columns.map((field, at) => ({ field, heading: show('', layout.headings[at]) })),
     rows: entries.slice(0, SHOWN.rows).map(({ line, cells }) => ({
       line,

@@ -90,7 +90,7 @@ export function SheetChoice({
 
 export function Preview({ preview, isBusy, remap }: PreviewProps): ReactNode {
   const t = useTexts();
-  const { sheet, headingLine, hiddenRows, columns, fields, rows, counts } = preview;
+  const { sheet, headingLine, hiddenRows, totalLines, columns, fields, rows, counts } = preview;
   const options = [
     { value: '', label: t('import.leaveOut') },
     ...fields.map(({ key, title }) => ({ value: key, label: title })),
@@ -109,6 +109,7 @@ export function Preview({ preview, isBusy, remap }: PreviewProps): ReactNode {
   const warnings = [
     leftOut.length > 0 ? t('import.leftOut', { names: leftOut.join(' · ') }) : [],
     hiddenRows > 0 ? t('import.hiddenRows', { count: hiddenRows }) : [],
+    totalLines.length > 0 ? t('import.totalLines', { lines: totalLines.join(', ') }) : [],
   ].flat();
   return (
     <>

@@ -237,6 +237,10 @@ export const shellMessages = {
     en: 'Hidden or filtered rows left out: {count}.',
     zh: '有 {count} 行已隐藏或被筛选掉，不会导入。',
   },
+  'import.totalLines': {
+    en: 'Left out as a total or a signature: row {lines}.',
+    zh: '第 {lines} 行是合计或落款，不会导入。',
+  },
   'import.problems': {
     en: 'Problems: {count}. Nothing was imported. Correct the file and choose it again, or change the columns below.',
     zh: '发现 {count} 个问题，尚未导入任何内容。请修改文件后重新选择，或在下方调整列的对应关系。',

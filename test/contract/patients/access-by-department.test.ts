@@ -65,6 +65,28 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     store = await openTestStore(t);
   });
 
+  it('imports the periods of a list, and says that its total is left out', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    await scene.mapClinics();
+    const user = await scene.user('supervisor', 'cardiology');
+    const settings = { ...COMMON, kind: 'list', channels: ['agent'], callText: '{date} {time}' };
+    const { preview, result } = await importFile<{ id: string }>(
+      (body) => user('campaigns/import', { ...settings, ...body }),
+      '手机号,日期,时间\n13911113001,2099/1/2,09:30-10:00\n13911113002,,2099-01-02 下午2:00～2:30\n合计：2人,,',
+    );
+    assert.equal([preview.problems, preview.totalLines], [[], [4]]);
+    const sql = 'SELECT sealed FROM campaign_recipients WHERE campaign_id = ? ORDER BY rowid';
+    assert.equal(
+      (await store.query([sql, result!.id], 'weak', 5000)).map(({ sealed }): unknown =>
+        JSON.parse(dataKey.decrypt('campaign_recipients.sealed', String(sealed))),
+      ),
+      [
+        { number: '+8613911113001', values: { date: '2099-01-02', time: '09:30', endTime: '10:00' } },
+        { number: '+8613911113002', values: { date: '2099-01-02', time: '14:00', endTime: '14:30' } },
+      ],
+    );
+  });
+
   it('imports a list as the hospital keeps it, once, and not for another department', async (t) => {
     const scene = await AccessScene.open(t, store);
     await scene.mapClinics();

@@ -1,6 +1,7 @@
 /** Turns the rows of an imported list into contacts, or reports every bad line. */
+import { dateTimeText } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
-import { findDate, foldText, plainText } from '#cluster/base/written-text.js';
+import { findDate, foldText } from '#cluster/base/written-text.js';
 import type { CampaignsContract, CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { ParamsOf } from '#cluster/base/contract.js';
 import { requestHints } from '#cluster/base/request-hints.js';
@@ -11,6 +12,7 @@ import { LIST_COLUMNS, type ListColumn } from '#cluster/schema/campaign-states.j
 import { isMobileNumber, listVariables } from '#cluster/rules/sms/model/sms-text.js';
 import { businessErrors } from '../../errors.js';
 import { findContradiction } from '../../patients/patient-index/decide-identity.js';
+import { findWrittenTime } from '../../patients/connectors/mapped/written-time.js';
 import { present } from '../../patients/connectors/records.js';
 import { hasLink } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
@@ -24,13 +26,19 @@ type Report = (column: ListColumn, problem: string, fix: string) => void;
 
 const PROBLEMS_MAX = 2000;
 const CELL_LENGTH_MAX = 64;
-/** Spreadsheets write times without a leading zero. */
-const TIME = /^([01]?\d|2[0-3]):([0-5]\d)(?::\d\d)?$/;
+/** No zone changes its clocks on this day. */
+const ANY_DAY = '2001-01-15';
 /** A list may address a patient by the family name alone. */
 const SALUTATION = /^(\p{Script=Han}+?)(?:先生|女士|小姐|小朋友|家长|家属|\*.*)$/u;
 
-function findTime(written = ''): string | undefined {
-  return TIME.exec(plainText(written))?.slice(1).join(':').padStart(5, '0');
+/** Reads a time or a period as it is read from a HIS. Returns `HH:MM`. */
+function findTimes(written: string | undefined, zone: string): readonly [start?: string, end?: string] {
+  const found = written === undefined ? undefined : findWrittenTime(written, zone, ANY_DAY);
+  if (found?.day !== ANY_DAY) return [];
+  const clockOf = (wallMs: number): string => dateTimeText(wallMs, zone).slice(11, 16);
+  return found.endWallMs === undefined
+    ? [clockOf(found.wallMs)]
+    : [clockOf(found.wallMs), clockOf(found.endWallMs)];
 }
 
 /** A row with a mistyped patient ID would let one patient's answer change another's appointment. */
@@ -66,13 +74,13 @@ class ListReader {
     if (number === '') report('number', 'is not a telephone number', requestHints.phoneNumber.en);
     else if (!isMobileNumber(number) && this.#settings.channels.every((channel) => channel === 'sms'))
       report('number', 'cannot receive an SMS', requestHints.mobileNumber.en);
-    const { date, time, startWallMs, expiresWallMs } = this.#readTime(cells, report);
+    const { date, time, endTime, startWallMs, expiresWallMs } = this.#readTime(cells, report);
     const isLinked = patientId !== undefined && appointmentId !== undefined && startWallMs !== undefined;
     return {
       key,
       content: {
         number,
-        values: { ...given, ...present({ date, time }) },
+        values: { ...given, ...present({ date, time, endTime }) },
         link: isLinked ? { patientId, id: appointmentId, startWallMs } : undefined,
       },
       patientRef: isLinked && keys.isReady ? keys.patientRef(patientId) : undefined,
@@ -96,8 +104,9 @@ class ListReader {
 
   /** A reminder with a date and no time is useful until the end of that day. */
   #readTime(cells: Cells, report: Report) {
-    const { timestamps, nowWallMs } = this.#parts;
-    const [date, time] = [findDate(cells.date ?? ''), findTime(cells.time)];
+    const { timestamps, timeZone, nowWallMs } = this.#parts;
+    const date = findDate(cells.date ?? '');
+    const [time, endTime] = findTimes(cells.time, timeZone);
     const startWallMs =
       date?.length === 'YYYY-MM-DD'.length
         ? timestamps.find(`${date}${time ?? ''}`.replaceAll(/\D/g, ''))
@@ -109,7 +118,7 @@ class ListReader {
       report('date', 'is not a date', campaignHints.dateFormat.en);
     if (expiresWallMs !== undefined && expiresWallMs <= nowWallMs())
       report('date', 'is in the past', campaignHints.pastVisit.en);
-    return { date, time, startWallMs, expiresWallMs };
+    return { date, time, endTime, startWallMs, expiresWallMs };
   }
 }
 

@@ -106,6 +106,16 @@ spec('an uploaded workbook', (it) => {
     assert.equal(cellsOf(workbook(row, { strings })), [['', '总机&&', '2', '#N/A']]);
   });
 
+  it('gives the text of an inline string that has a value too', () => {
+    const cells = [
+      '<v>1.0</v><is><t>1.</t></is>',
+      '<is><r><t>0</t></r><r><t>10</t></r></is><v>10</v>',
+      '<v>2</v>',
+    ];
+    const row = `<row>${cells.map((cell) => `<c t="inlineStr">${cell}</c>`).join('')}</row>`;
+    assert.equal(cellsOf(workbook(row)), [['1.', '010', '2']]);
+  });
+
   it('leaves out hidden sheets and filtered rows, and fills merged cells', () => {
     const sheet = `<row r="2" hidden="1">${text('总机')}</row><row r="3"><c/>${text('b')}</row><mergeCell ref="A2:A9"/>`;
     assert.equal(read(workbook(sheet, { book: '<sheet name="x" state="veryHidden" r:id="worksheet"/>' })), [

@@ -45,7 +45,7 @@ const RECIPIENTS = {
     ),
     name: wording('Name', '姓名', '患者姓名', '病人姓名', '患者', '就诊人'),
     date: titled('Date', '日期', '预约日期', '就诊日期', '复诊日期'),
-    time: titled('Time', '时间', '预约时间', '就诊时间', '复诊时间'),
+    time: titled('Time', '时间', '预约时间', '就诊时间', '复诊时间', '时段', '预约时段', '就诊时段'),
     department: wording('Department', '科室', '预约科室', '就诊科室', '科室名称'),
     doctor: wording('Doctor', '医生', '预约医生', '医生姓名', '医师'),
     location: wording('Location', '地点', '就诊地点', '诊室'),
@@ -58,7 +58,8 @@ const RECIPIENTS = {
 
 /** A HIS often exports the day and the time in one column. Cells that disagree are left for the check to refuse. */
 function splitDateTime(cells: Cells): Cells {
-  const [, day = '', time] = /^(\d{4}\S+) (\d\d?:.+)$/.exec(plainText(cells.time ?? cells.date ?? '')) ?? [];
+  const [, day = '', time] =
+    /^(\d{4}\S+) ((?:[上中下]午 ?)?\d\d?[:点].*)$/.exec(plainText(cells.time ?? cells.date ?? '')) ?? [];
   const { date = day } = cells;
   if (time === undefined || findDate(date) !== findDate(day)) return cells;
   // A database writes a plain date with midnight.

@@ -22,7 +22,10 @@ export const campaignHints = defineHints('campaign', {
     en: 'Check the patient ID and the name in the HIS.',
     zh: '患者 ID 与姓名不符，请在 HIS 中核对。',
   },
-  timeFormat: { en: 'Write it as 09:30.', zh: '请按 09:30 的格式填写时间。' },
+  timeFormat: {
+    en: 'Write it as 09:30, or as 09:30-10:00.',
+    zh: '请按 09:30 或 09:30-10:00 的格式填写时间。',
+  },
   dateFormat: { en: 'Write it as 2027-03-15.', zh: '请按 2027-03-15 的格式填写日期。' },
   channels: {
     en: 'Choose at least one channel. A broadcast uses SMS and automated calls.',
