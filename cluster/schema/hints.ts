@@ -309,6 +309,10 @@ export const configHints = defineHints('config', {
     en: "Enter the name of the database, or Oracle's service name.",
     zh: '请填写数据库名；Oracle 请填写服务名。',
   },
+  databaseZone: {
+    en: 'Choose a time zone, such as Asia/Shanghai or UTC.',
+    zh: '请选择时区，例如 Asia/Shanghai 或 UTC。',
+  },
   databaseUser: { en: 'Enter the name of the read-only account.', zh: '请填写只读账号的用户名。' },
   codes: { en: 'Enter codes, separated by commas.', zh: '请填写代码，多个代码以逗号分隔。' },
   operation: { en: 'Choose an operation.', zh: '请选择服务。' },

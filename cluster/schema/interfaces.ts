@@ -301,6 +301,15 @@ const HttpSchema = Type.Object(
   strict,
 );
 
+/** It becomes part of a statement. An offset is not taken, because PostgreSQL reads its sign the other way round. */
+const zoneName = Type.Optional(
+  Type.String({
+    pattern: '^(UTC|[A-Za-z]+(/[A-Za-z_-]+){1,2})$',
+    maxLength: 64,
+    description: configHints.databaseZone.en,
+  }),
+);
+
 /** Read-only database views. */
 const SqlSchema = Type.Object(
   {
@@ -318,6 +327,10 @@ const SqlSchema = Type.Object(
         name: Type.String({ pattern: '^[^\\s()=\'"\\\\]{1,128}$', description: configHints.databaseName.en }),
         username: text(128, configHints.databaseUser.en),
         isTls: flag(true),
+        /** The zone of the times that have no offset, if it is not the hospital's. */
+        timeZone: zoneName,
+        /** MySQL and PostgreSQL: the zone of the HIS's own sessions. A time is read back as such a session has written it. */
+        sessionTimeZone: zoneName,
       },
       strict,
     ),

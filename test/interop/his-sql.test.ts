@@ -13,7 +13,10 @@ import {
 } from 'node:fs';
 import { machine, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createMappedAdapter } from '#appliance/business/patients/connectors/mapped/mapped-adapter.js';
+import {
+  createMappedAdapter,
+  createTransport,
+} from '#appliance/business/patients/connectors/mapped/mapped-adapter.js';
 import type { InterfaceOfKind, MappedOperation } from '#cluster/schema/interfaces.js';
 import { createContext, createExchange, outcomeOf, sqlConfig } from '#test/support/business/web-adapters.js';
 import { findFreePort } from '#test/support/free-port.js';
@@ -41,6 +44,15 @@ INSERT INTO visit VALUES (1, ${ID}, '心内科', '2027-01-02', '上午', '2027-0
 CREATE VIEW v_visit AS SELECT * FROM visit;
 `;
 
+/** Each row is a visit at 09:00 in Shanghai. `at` has a type with a zone, and `plain` one without. */
+const zoned = (type: string, plain: string, setZone: (zone: string) => string): string => `
+CREATE TABLE zoned (writer VARCHAR(9), at ${type} NULL, plain ${plain});
+${setZone('east')}
+INSERT INTO zoned VALUES ('east', '2027-01-02 09:00:00', '2027-01-02 09:00:00');
+${setZone('utc')}
+INSERT INTO zoned VALUES ('naive', '2027-01-02 09:00:00', '2027-01-02 09:00:00'), ('utc', '2027-01-02 01:00:00', '2027-01-02 01:00:00');
+`;
+
 type Files = ReturnType<typeof makeLoopbackCertificate>;
 
 /** Each `prepare` returns the command line of its server. */
@@ -49,6 +61,8 @@ const SERVERS = {
     sleep: 'SELECT pg_sleep(50)',
     many: 'SELECT * FROM generate_series(1, 30000)',
     raw: 'raw_name',
+    session: 'pg_backend_pid()',
+    kill: (id: string) => `SELECT pg_terminate_backend(${id}, 5000) AS id`,
     prepare(folder: string, port: number, { certificate, key }: Files): readonly string[] {
       const versions = `${DATABASES}/usr/lib/postgresql`;
       const [bin, data] = [`${versions}/${readdirSync(versions)[0]}/bin`, `${folder}/data`];
@@ -79,6 +93,10 @@ const SERVERS = {
         'his',
         `${schema('TIMESTAMP', 'BYTEA', `decode('${GBK}', 'hex')`)}CREATE FUNCTION wipe() RETURNS INT LANGUAGE sql AS 'DELETE FROM patient RETURNING 1'\n`,
       );
+      run(
+        'his',
+        zoned('TIMESTAMPTZ', 'TIMESTAMP', (zone) => `SET timezone = '${zone === 'utc' ? 'UTC' : 'PRC'}';`),
+      );
       const tls = ['--ssl=on', `--ssl-cert-file=${certificate}`, `--ssl-key-file=${key}`];
       return [
         `${bin}/postgres`,
@@ -91,6 +109,7 @@ const SERVERS = {
         '-k',
         folder,
         '--datestyle=SQL,DMY',
+        '--timezone=UTC',
         ...tls,
       ];
     },
@@ -99,6 +118,8 @@ const SERVERS = {
     sleep: 'SELECT SLEEP(50) FROM patient',
     many: 'SELECT * FROM seq_1_to_30000',
     raw: 'CAST(raw_name AS BINARY)',
+    session: 'CONNECTION_ID()',
+    kill: (id: string) => `KILL ${id}`,
     prepare(folder: string, port: number, { certificate, key }: Files): readonly string[] {
       const server = `${DATABASES}/usr/sbin/mariadbd`;
       const share = ['mysql', 'mariadb'].map((name) => `${DATABASES}/usr/share/${name}`).find(existsSync)!;
@@ -127,6 +148,9 @@ const SERVERS = {
         `${folder}/init.sql`,
         `SET NAMES utf8mb4;\nGRANT ALL ON *.* TO reader IDENTIFIED BY 's3cret';\nCREATE DATABASE his CHARACTER SET gbk;\nUSE his;
 ${schema('DATETIME', 'VARCHAR(20)', "'葉珅'").replaceAll('CREATE VIEW', `${definer} VIEW`)}
+${zoned('TIMESTAMP', 'DATETIME', (zone) => `SET time_zone = '${zone === 'utc' ? '+00:00' : '+08:00'}';`)}
+CREATE TABLE western (id INT, name VARCHAR(20) CHARACTER SET latin1);
+INSERT INTO western VALUES (1, X'b2e2bcd7'), (2, X'${GBK}'), (3, 'José Müller');
 ${definer} FUNCTION wipe() RETURNS INT BEGIN DELETE FROM patient; RETURN 1; END;\n`,
       );
       const network = [
@@ -141,6 +165,7 @@ ${definer} FUNCTION wipe() RETURNS INT BEGIN DELETE FROM patient; RETURN 1; END;
         ...common,
         ...network,
         '--character-set-server=gbk',
+        '--default-time-zone=+00:00',
         '--skip-character-set-client-handshake',
         `--init-file=${folder}/init.sql`,
       ];
@@ -160,6 +185,9 @@ for (const engine of ['postgresql', 'mysql'] as const)
       );
     const find = (...settings: Parameters<typeof open>) =>
       open(...settings).findPatients!(PHONE, createExchange());
+    /** Runs any statement. A search for a patient is switched off unless it has its key. */
+    const run = (template: string, changes: Partial<typeof config> = {}) =>
+      outcomeOf(open({ name: 'listSlots', template }, changes).listSlots!(DAY, createExchange()));
 
     before({ deadlineMs: 180_000 }, async (t) => {
       const [folder, port] = [mkdtempSync(join(tmpdir(), 'his-sql-')), await findFreePort()];
@@ -265,19 +293,87 @@ for (const engine of ['postgresql', 'mysql'] as const)
       );
     });
 
+    it('give 09:00 whichever zone the HIS writes in, or ask for that zone', async () => {
+      const read = (writer: string, start: string, zones: object = {}) => {
+        const template = `SELECT 1 AS id, z.* FROM zoned z WHERE writer = '${writer}' AND ${start} BETWEEN {{from}} AND {{to}}`;
+        const operation = { name: 'listSlots', template, fields: { id: 'id', start }, statuses: {} } as const;
+        const minute = { fromWallMs: at('09:00'), toWallMs: at('09:01') };
+        return open(operation, { database: { ...config.database, ...zones } }).listSlots!(
+          minute,
+          createExchange(),
+        );
+      };
+      const slots = [{ id: '1', startWallMs: at('09:00') }];
+      if (engine === 'mysql')
+        assert.match(await outcomeOf(read('east', 'at')), /"at" depends on .*choose the time zone/);
+      else assert.equal(await read('east', 'at'), slots);
+      assert.equal(await read('east', 'plain'), slots);
+      assert.equal(await read('east', 'at', { sessionTimeZone: 'Asia/Shanghai' }), slots);
+      assert.equal(await read('naive', 'at', { sessionTimeZone: 'UTC' }), slots);
+      for (const column of ['at', 'plain'])
+        assert.equal(await read('utc', column, { timeZone: 'UTC' }), slots);
+    });
+
+    if (engine === 'mysql')
+      it('ask for the zone if an expression hides a TIMESTAMP, and not for one that is not mapped', async () => {
+        const template = `SELECT 1 AS id, at, DATE_FORMAT(at, '%Y%m%d%H%i') AS hidden, plain FROM zoned WHERE writer = 'east'`;
+        const slotsOf = (start: string) => open({ name: 'listSlots', template, fields: { id: 'id', start } });
+        const hidden = slotsOf('hidden');
+        for (const attempt of ['first', 'second'])
+          assert.match(
+            await outcomeOf(hidden.listSlots!(DAY, createExchange())),
+            /"hidden" depends on/,
+            attempt,
+          );
+        assert.equal(await slotsOf('plain').listSlots!(DAY, createExchange()), [
+          { id: '1', startWallMs: at('09:00') },
+        ]);
+      });
+
+    if (engine === 'mysql')
+      it('give no GBK bytes of a latin1 column as Western letters', async () => {
+        const read = async (name: string) => {
+          const template = 'SELECT w.*, CAST(name AS BINARY) AS bytes FROM western w';
+          const rows = await open({ name: 'pollPatients', template, fields: { id: 'id', name } })
+            .pollPatients!(DAY, createExchange());
+          return rows.map((row) => (JSON.parse(row.describe()) as (string[] | null)[])[1]?.[0]);
+        };
+        assert.equal(await read('name'), [undefined, undefined, 'José Müller']);
+        assert.equal((await read('bytes')).slice(0, 2), ['测甲', '葉珅']);
+      });
+
+    it('log in once for many queries, each in a new transaction, and again if the server ends the session', async () => {
+      const transport = createTransport(config, createContext());
+      const ask = async (template: string, through = transport) => {
+        const operation = { name: 'findPatients', template, fields: {}, statuses: {} } as const;
+        return (await through.call(operation, {}, createExchange()))[0]?.texts('id')?.[0] ?? '';
+      };
+      const readSession = () => ask(`SELECT ${server.session} AS id FROM patient`);
+      const first = await readSession();
+      assert.equal([await readSession(), await readSession()], [first, first]);
+      const other = createTransport(config, createContext());
+      const unfinished =
+        engine === 'mysql'
+          ? `SELECT COUNT(*) AS id FROM information_schema.innodb_trx WHERE trx_mysql_thread_id = ${first}`
+          : `SELECT COUNT(*) AS id FROM pg_stat_activity WHERE pid = ${first} AND state <> 'idle'`;
+      assert.is(await ask(unfinished, other), '0');
+      await ask(server.kill(first), other);
+      assert.is.not(await readSession(), first);
+    });
+
     it('bind a hostile value, and change nothing even through a function', async () => {
       for (const value of ["' OR '1'='1", "测\\' OR 1=1 -- ", '1; DELETE FROM patient'])
         assert.equal(await open({}).findPatients!(value, createExchange()), []);
       for (const template of ['SELECT wipe()', 'DELETE FROM patient'])
-        assert.match(await outcomeOf(find({ template })), /25006|READ_ONLY/);
-      assert.match(await outcomeOf(find({ template: 'COMMIT; DELETE FROM patient' })), /42601|PARSE_ERROR/);
+        assert.match(await run(template), /25006|READ_ONLY/);
+      assert.match(await run('COMMIT; DELETE FROM patient'), /42601|PARSE_ERROR/);
       assert.is((await find({})).length, 1);
     });
 
     it('have the server end a slow query, refuse a huge result, and name the cause of a failure', async () => {
-      assert.match(await outcomeOf(find({ template: server.sleep }, { deadlineMs: 1000 })), /timed out \(/);
-      assert.match(await outcomeOf(find({ template: server.many })), /too large/);
-      assert.match(await outcomeOf(find({ template: 'SELECT * FROM missing' })), /does not exist/);
+      assert.match(await run(server.sleep, { deadlineMs: 1000 }), /timed out \(/);
+      assert.match(await run(server.many), /too large/);
+      assert.match(await run('SELECT * FROM missing'), /does not exist/);
       assert.match(await outcomeOf(find({}, { secrets: { password: 'wrong' } })), /authentication failed/);
       assert.match(await outcomeOf(find({}, { secrets: {} })), /authentication failed/);
     });

@@ -140,7 +140,7 @@ spec('mapping a HIS in the panel', { deadlineMs: 120_000 }, (it, before) => {
   it('saves database views and a SOAP service unchanged, which needs no approval', async () => {
     const { page } = pages;
     const views = sqlConfig(
-      { engine: 'sqlserver', host: '10.20.0.6', port: 1433 },
+      { engine: 'mysql', host: '10.20.0.6', port: 3306, timeZone: 'UTC', sessionTimeZone: 'Asia/Shanghai' },
       { id: 'views', name: 'Views' },
     );
     const configs = [views, soapConfig('http://10.20.0.7', { id: 'bookings', name: 'Bookings' })];

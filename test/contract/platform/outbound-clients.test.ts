@@ -126,7 +126,7 @@ const CLIENTS: Readonly<Record<string, Client | readonly Client[]>> = {
     testInterface(connector, { kind: 'hl7', id: 'his', name: 'HIS', outbound: { host, port } }),
   'appliance/business/patients/connectors/his-request.ts': json,
   'appliance/business/patients/connectors/mapped/json-service.ts': json,
-  'appliance/business/patients/connectors/mapped/sql/sql-views.ts': (
+  'appliance/business/patients/connectors/mapped/sql/connection.ts': (
     ['oracle', 'sqlserver', 'mysql', 'postgresql'] as const
   ).map(
     (engine): Client =>

@@ -148,7 +148,7 @@ export function httpConfig(
 }
 
 export function sqlConfig(
-  database: Pick<InterfaceOfKind<'sql'>['database'], 'engine' | 'host' | 'port'>,
+  database: Omit<InterfaceOfKind<'sql'>['database'], 'name' | 'username' | 'isTls'>,
   changes: Partial<InterfaceOfKind<'sql'>> = {},
 ): InterfaceOfKind<'sql'> {
   const template = 'SELECT * FROM v_patient WHERE phone = {{phone}}';

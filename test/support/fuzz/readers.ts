@@ -19,6 +19,7 @@ import { hideConsentLinks } from '#appliance/business/channels/sms/sms-history.j
 import type { World } from '#appliance/business/patients/assistant/model/dialogue-types.js';
 import { advance, openDialogue } from '#appliance/business/patients/assistant/model/dialogue.js';
 import { parseJsonMessage } from '#appliance/business/patients/connectors/mapped/json.js';
+import { findText } from '#appliance/business/patients/connectors/mapped/sql/column-text.js';
 import { findWrittenTime } from '#appliance/business/patients/connectors/mapped/written-time.js';
 import { parseXml, selectTexts } from '#appliance/business/patients/connectors/mapped/xml.js';
 import { HisError } from '#appliance/business/patients/connectors/his-adapter.js';
@@ -273,6 +274,7 @@ export const READERS: Readonly<Record<string, Reader>> = {
   'times of a HIS': prose([80], '2027-01-02 下午2:00-5:00|2027-01-02T08:00:00+08:00', (text) =>
     findWrittenTime(text, 'Asia/Shanghai'),
   ),
+  'a database column': prose([8000], 'José ²â¼× È~|È~', (text) => findText(text, { charset: 'gb18030' })),
   'an imported CSV file': message([8000], ['sep=,\na,"b ""c"" d",="01"\n'], (text) =>
     readTables(Buffer.from(text).toString('base64')),
   ),

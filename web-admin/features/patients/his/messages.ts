@@ -320,6 +320,16 @@ export const messages = {
   'interfaceField.database.host': { en: 'Host', zh: '数据库主机' },
   'interfaceField.database.port': { en: 'Port', zh: '端口' },
   'interfaceField.database.isTls': { en: 'TLS', zh: 'TLS' },
+  'interfaceField.database.timeZone': { en: 'Time zone of stored times', zh: '库中时间的时区' },
+  'interfaceHelp.database.timeZone': {
+    en: 'Leave it empty if a visit at 09:00 is stored as 09:00. Choose UTC if the HIS converts its times to that.',
+    zh: '09:00 的就诊在库中也存为 09:00 的，请留空；HIS 换算为 UTC 后保存的，请选择 UTC。',
+  },
+  'interfaceField.database.sessionTimeZone': { en: 'Time zone of the HIS’s sessions', zh: 'HIS 会话时区' },
+  'interfaceHelp.database.sessionTimeZone': {
+    en: 'The zone that the HIS uses when it connects. It decides what a TIMESTAMP or timestamptz column shows. Ask the vendor, and check a sample.',
+    zh: '即 HIS 连接数据库时使用的时区，决定 TIMESTAMP 或 timestamptz 列显示的时间。请向厂商确认，并用样本核对。',
+  },
   'interfaceField.database.username': { en: 'Read-only account', zh: '只读账号' },
   'interfaceField.successCodes': { en: 'Result codes for success', zh: '表示成功的结果码' },
   'interfaceField.emptyCodes': {

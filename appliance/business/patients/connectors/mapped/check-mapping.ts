@@ -1,4 +1,5 @@
 /** Checks the templates, queries and paths of a mapped interface before it is saved. */
+import { isTimeZone } from '#cluster/base/calendar.js';
 import { withCpuLimit } from '#cluster/base/cpu-limit.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint } from '#cluster/base/text-table.js';
@@ -242,7 +243,15 @@ function checkPush(config: InterfaceOfKind<'push'>): Problem[] {
 }
 
 function checkTransport(config: MappedConfig): Problem[] {
-  if (config.kind === 'sql') return [];
+  if (config.kind === 'sql')
+    return (['timeZone', 'sessionTimeZone'] as const).flatMap((name) =>
+      unless(
+        isTimeZone(config.database[name] ?? 'UTC'),
+        `database.${name}`,
+        'is unknown',
+        configHints.databaseZone,
+      ),
+    );
   const shared = [...checkEnvelope(config), ...checkPath(config, 'payloadPath', config.payloadPath)];
   if (config.kind === 'push') return [...shared, ...checkPush(config)];
   const { resultPath, successCodes } = config;

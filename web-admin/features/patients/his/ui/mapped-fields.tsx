@@ -33,6 +33,10 @@ const ENGINES = {
   postgresql: { label: 'PostgreSQL', port: 5432 },
 };
 
+const ZONES = [...new Set(['Asia/Shanghai', 'UTC', ...Intl.supportedValuesOf('timeZone')])].map((value) => ({
+  value,
+}));
+
 function ResultFields(): ReactNode {
   return (
     <div className="form-grid">
@@ -70,13 +74,15 @@ export function SoapFields(): ReactNode {
 
 export function SqlFields(): ReactNode {
   const form = Form.useFormInstance();
+  const engine: unknown = Form.useWatch(['database', 'engine'], form);
+  const zone = <Select allowClear showSearch options={ZONES} />;
   return (
     <>
       <div className="form-grid">
         <ConfigField name="database.engine">
           <Select<keyof typeof ENGINES>
             options={Object.entries(ENGINES).map(([value, { label }]) => ({ value, label }))}
-            onChange={(engine) => form.setFieldValue(['database', 'port'], ENGINES[engine].port)}
+            onChange={(chosen) => form.setFieldValue(['database', 'port'], ENGINES[chosen].port)}
           />
         </ConfigField>
         <ConfigField name="database.name" />
@@ -92,6 +98,10 @@ export function SqlFields(): ReactNode {
         <ConfigField name="database.username" />
         <SecretField name="password" />
         <CharsetField />
+        <ConfigField name="database.timeZone">{zone}</ConfigField>
+        {(engine === 'mysql' || engine === 'postgresql') && (
+          <ConfigField name="database.sessionTimeZone">{zone}</ConfigField>
+        )}
       </div>
       <Operations kind="sql" syntax="sql" />
     </>

@@ -5,28 +5,28 @@ import { createSecureContext } from 'node:tls';
 import oracledb from 'oracledb';
 import Transport from 'oracledb/lib/thin/sqlnet/ntTcp.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
-import type { Driver, Query } from './driver.js';
+import type { Driver, Login } from './driver.js';
 
 const KEY_LENGTH = 8;
 const TIME_FORMAT = "'YYYY-MM-DD HH24:MI:SS'";
-/** The queries in progress, keyed by the prefix of their connection ID. */
-const running = new Map<string, Query>();
+/** The logins in progress, keyed by the prefix of their connection ID. */
+const running = new Map<string, Login>();
 
-function queryOf({ atts }: Transport): Query {
-  const query = running.get(atts.connectionId.slice(0, KEY_LENGTH));
-  if (query === undefined) throw new Error('the query of this connection has ended');
-  return query;
+function loginOf({ atts }: Transport): Login {
+  const login = running.get(atts.connectionId.slice(0, KEY_LENGTH));
+  if (login === undefined) throw new Error('the login of this connection has ended');
+  return login;
 }
 
 // The driver has no option for a socket, and follows a listener's redirect to any address. It also takes a CA only in a wallet
 // with a private key. So these two methods are replaced; outbound-clients.test.ts fails if a new version bypasses the first.
 const { tlsConnect } = Transport.prototype;
 Transport.prototype.ntConnect = async function ({ host, port }) {
-  this.stream = await queryOf(this).connect({ host, port: Number(port) });
+  this.stream = await loginOf(this).connect({ host, port: Number(port) });
   this.connected = true;
 };
 Transport.prototype.tlsConnect = function (_context, stream) {
-  return tlsConnect.call(this, createSecureContext(queryOf(this).tls), stream);
+  return tlsConnect.call(this, createSecureContext(loginOf(this).tls), stream);
 };
 
 /** The driver returns a time without a zone as if it were in the zone of this process. */
@@ -44,12 +44,12 @@ function fetchTypeHandler({ dbTypeName }: { readonly dbTypeName: string }): obje
 export const driver: Driver = {
   marker: (position) => `:${String(position)}`,
   testSql: 'SELECT 1 FROM DUAL',
-  async run(query) {
-    const { database, password, tls, connect, sql, parameters, timeoutMs, onRow } = query;
+  async open(login) {
+    const { database, password, tls, connect } = login;
     const key = randomBytes(KEY_LENGTH / 2).toString('hex');
     // The driver resolves the name itself, but its first connection is the one that the connector has resolved and checked.
     const opened = [await connect(database)];
-    running.set(key, { ...query, connect: async (destination) => opened.pop() ?? connect(destination) });
+    running.set(key, { ...login, connect: async (destination) => opened.pop() ?? connect(destination) });
     try {
       const address = `(PROTOCOL=${tls === undefined ? 'TCP' : 'TCPS'})(HOST=${database.host})(PORT=${String(database.port)})`;
       const connection = await oracledb.getConnection({
@@ -58,17 +58,23 @@ export const driver: Driver = {
         user: database.username,
         password,
       });
-      try {
-        connection.callTimeout = timeoutMs;
-        await connection.execute(
-          `ALTER SESSION SET NLS_DATE_FORMAT = ${TIME_FORMAT} NLS_TIMESTAMP_FORMAT = ${TIME_FORMAT}`,
-        );
-        await connection.execute('SET TRANSACTION READ ONLY');
-        const options = { outFormat: oracledb.OUT_FORMAT_OBJECT, fetchTypeHandler };
-        for await (const row of connection.queryStream(sql, parameters, options)) onRow(row);
-      } finally {
-        await connection.close().catch(() => undefined);
-      }
+      await connection.execute(
+        `ALTER SESSION SET NLS_DATE_FORMAT = ${TIME_FORMAT} NLS_TIMESTAMP_FORMAT = ${TIME_FORMAT}`,
+      );
+      // The session otherwise has the hospital's zone, in which a parameter is compared with a column that has one.
+      if (database.timeZone !== undefined)
+        await connection.execute(`ALTER SESSION SET TIME_ZONE = '${database.timeZone}'`);
+      return {
+        async run({ sql, parameters, timeoutMs, onRow }) {
+          connection.callTimeout = timeoutMs;
+          await connection.execute('SET TRANSACTION READ ONLY');
+          const options = { outFormat: oracledb.OUT_FORMAT_OBJECT, fetchTypeHandler };
+          for await (const row of connection.queryStream(sql, parameters, options)) onRow(row);
+          await connection.rollback();
+          return undefined;
+        },
+        close: () => connection.close(),
+      };
     } finally {
       running.delete(key);
     }

@@ -4,6 +4,7 @@ declare module 'oracledb' {
     callTimeout: number;
     execute(sql: string): Promise<unknown>;
     queryStream(sql: string, parameters: readonly unknown[], options: object): AsyncIterable<object>;
+    rollback(): Promise<void>;
     close(): Promise<void>;
   }
 

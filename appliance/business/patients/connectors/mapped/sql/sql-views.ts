@@ -1,15 +1,15 @@
-/** Reads a hospital's database views. Each query has its own connection, so nothing stays open or locked between queries. */
-import { once } from 'node:events';
+/** Reads a hospital's database views. Each query has its own transaction, so nothing stays locked between queries. */
 import { bulkhead } from 'cockatiel';
-import { isOperatingError } from '#cluster/base/errors.js';
-import type { Destination } from '#cluster/outbound/connector.js';
+import { groupBy } from '#cluster/base/group-by.js';
 import { OPERATIONS } from '#cluster/schema/his-catalogue.js';
 import { PLACEHOLDER } from '#cluster/schema/his-keys.js';
 import type { InterfaceOfKind, MappedOperation } from '#cluster/schema/interfaces.js';
-import type { Timestamps } from '../../../../base/hl7/timestamp.js';
+import { Timestamps } from '../../../../base/hl7/timestamp.js';
 import { HisError, TooLargeError, type AdapterContext, type Exchange } from '../../his-adapter.js';
 import { writeValue, type Values } from '../template.js';
-import type { Item, Transport } from '../transport.js';
+import { textAt, type Item, type Transport } from '../transport.js';
+import { findText } from './column-text.js';
+import { Connection } from './connection.js';
 import type { Driver, Query } from './driver.js';
 
 type Config = InterfaceOfKind<'sql'>;
@@ -44,6 +44,8 @@ const CAUSES: readonly (readonly [RegExp, string])[] = [
   [/^NJS-(116|138|533)$/, "the server's version, password verifier or network encryption is not supported"],
 ];
 
+const OTHER_CAUSE = 'the database connection or query has failed';
+
 function describeFailure(error: unknown): HisError {
   if (error instanceof HisError) return error;
   const stated = error as Partial<Record<'number' | 'code' | 'errno', string | number>>;
@@ -51,21 +53,8 @@ function describeFailure(error: unknown): HisError {
   // An agent's typing error in a numeric patient ID must not open the circuit breaker.
   if (/^(22P02|22003|24[58]|8114|ORA-01722)$/.test(code))
     return new HisError('refused', `a value does not fit the type of its column (${code})`);
-  const [, cause = 'the database connection or query has failed'] =
-    CAUSES.find(([codes]) => codes.test(code)) ?? [];
+  const [, cause = OTHER_CAUSE] = CAUSES.find(([codes]) => codes.test(code)) ?? [];
   return new HisError('unknown', `${cause} (${code})`);
-}
-
-/** @param charset Of binary columns, which is how a view returns GBK text that is stored under another character set. */
-function findText(value: unknown, charset: string): string | undefined {
-  if (value === null) return '';
-  if (typeof value === 'string') return value.includes('\uFFFD') ? undefined : value.trim();
-  if (typeof value === 'boolean') return String(value);
-  // A larger number has lost digits, and could be another patient's ID.
-  if (typeof value === 'number') return Math.abs(value) > Number.MAX_SAFE_INTEGER ? undefined : String(value);
-  if (!Buffer.isBuffer(value)) return undefined;
-  const isBit = value.length === 1 && value.readUInt8() <= 1;
-  return findText(isBit ? value.readUInt8() : new TextDecoder(charset).decode(value), charset);
 }
 
 /** A poll reads many thousand rows a minute, so the rows of a result share their column names. */
@@ -111,6 +100,11 @@ export class SqlViews implements Transport {
   readonly #config: Config;
   readonly #context: AdapterContext;
   readonly #timestamps: Timestamps;
+  readonly #databaseTimestamps: Timestamps;
+  /** Only one is kept, because each worker thread has its own adapter. */
+  #idle: Connection | undefined;
+  /** The operations whose values are the same in the server's zone and in the hospital's. */
+  readonly #zoneFree = new Set<string>();
   /** A query that is still waiting at its deadline is never sent. */
   readonly #connections = bulkhead(CONNECTIONS_MAX, Infinity);
 
@@ -118,6 +112,8 @@ export class SqlViews implements Transport {
     this.#config = config;
     this.#context = context;
     this.#timestamps = timestamps;
+    const { timeZone } = config.database;
+    this.#databaseTimestamps = timeZone === undefined ? timestamps : new Timestamps(timeZone);
   }
 
   async test(exchange: Exchange): Promise<string> {
@@ -127,78 +123,128 @@ export class SqlViews implements Transport {
     return `${username}@${host}/${name}`;
   }
 
-  async call(
-    { name, template }: MappedOperation,
-    values: Values,
-    exchange: Exchange,
-  ): Promise<readonly Item[]> {
+  async call(operation: MappedOperation, values: Values, exchange: Exchange): Promise<readonly Item[]> {
+    const { name, template } = operation;
     const { database, deadlineMs } = this.#config;
     const { driver } = await DRIVERS[database.engine]();
     const parameters: (string | null)[] = [];
     const sql = (template ?? driver.testSql).replaceAll(
       PLACEHOLDER,
-      (_, key: string, format: string | undefined) => {
-        parameters.push(writeValue(values[key], format ?? TIME_FORMAT, this.#timestamps) || null);
+      (_, key: string, format: string | undefined = TIME_FORMAT) => {
+        // A date alone is a day of the hospital's calendar.
+        const timestamps = format.includes('HH') ? this.#databaseTimestamps : this.#timestamps;
+        parameters.push(writeValue(values[key], format, timestamps) || null);
         return driver.marker(parameters.length);
       },
     );
     const trace = exchange.trace(name, JSON.stringify({ sql, parameters }));
     const timeoutMs =
       OPERATIONS[name].mode === 'poll' ? POLL_TIMEOUT_MS : Math.round(deadlineMs * TIMEOUT_SHARE);
-    const rows = await this.#connections.execute(() =>
-      this.#run(driver, { sql, parameters, timeoutMs }, exchange.signal),
-    );
+    const run = (isZoneProbe: boolean) =>
+      this.#connections.execute(() => {
+        if (exchange.signal.aborted)
+          throw new HisError('notSent', 'no connection was free before the deadline');
+        // The connection test also tests the password.
+        const kept = name === 'test' ? undefined : this.#takeIdle();
+        return this.#run(driver, kept, { sql, parameters, timeoutMs, isZoneProbe }, exchange.signal);
+      });
+    const { rows, zoned } = await run(false);
+    if (zoned !== undefined)
+      await this.#checkZone(operation, rows, zoned, async () => (await run(true)).rows);
     trace(JSON.stringify(rows.slice(0, LOGGED_ROWS).map((row) => row.toObject())));
     return rows;
+  }
+
+  /**
+   * An expression such as `DATE_FORMAT(column)` hides the type, so an operation is also compared once with its result in the
+   * hospital's zone.
+   * @throws HisError if a mapped value depends on the zone of the HIS's sessions, which is not known.
+   */
+  async #checkZone(
+    { name, fields }: MappedOperation,
+    rows: readonly Row[],
+    zoned: readonly string[],
+    probe: () => Promise<readonly Row[]>,
+  ): Promise<void> {
+    const columns = Object.values(fields).flatMap((paths) =>
+      paths.split(',').map((one) => one.trim().toLowerCase()),
+    );
+    let column = zoned.find((one) => columns.includes(one.toLowerCase()));
+    const idColumn = fields['id'];
+    if (column === undefined && idColumn !== undefined && rows.length > 0 && !this.#zoneFree.has(name)) {
+      const others = groupBy(await probe(), (row) => textAt(row, idColumn));
+      const common = rows.filter((row) => others.has(textAt(row, idColumn)));
+      const differs = (row: Row, one: string) =>
+        others.get(textAt(row, idColumn))?.every((other) => textAt(other, one) !== textAt(row, one));
+      column = columns.find((one) => common.some((row) => differs(row, one)));
+      if (column === undefined && common.length > 0) this.#zoneFree.add(name);
+    }
+    if (column !== undefined)
+      throw new HisError(
+        'refused',
+        `the column "${column}" depends on the session's time zone, and the server's is not the hospital's; choose the time zone of the HIS's sessions`,
+      );
+  }
+
+  #takeIdle(): Connection | undefined {
+    const idle = this.#idle;
+    this.#idle = undefined;
+    return idle?.isUsable === true ? idle : undefined;
+  }
+
+  #connect(driver: Driver): Connection {
+    const { database, secrets, caCertificate: ca, certificate: cert } = this.#config;
+    const { connector, clock } = this.#context;
+    const tls = database.isTls ? { ca, cert, key: secrets.privateKey } : undefined;
+    const { timeZone = this.#context.timeZone } = database;
+    const login = { database, password: secrets.password ?? '', tls, timeZone, nowWallMs: clock.wallMs() };
+    return new Connection(driver, login, connector);
   }
 
   /** @throws HisError. It never returns a part of the result, which would look as if records had been removed. */
   async #run(
     driver: Driver,
-    statement: Pick<Query, 'sql' | 'parameters' | 'timeoutMs'>,
+    kept: Connection | undefined,
+    statement: Omit<Query, 'onRow'>,
     deadline: AbortSignal,
-  ): Promise<readonly Row[]> {
-    const { database, charset, secrets, caCertificate: ca, certificate: cert } = this.#config;
-    const { connector, timeZone } = this.#context;
-    if (deadline.aborted) throw new HisError('notSent', 'no connection was free before the deadline');
-    const end = new AbortController();
+  ): Promise<{ readonly rows: readonly Row[]; readonly zoned: readonly string[] | undefined }> {
+    const { database, charset } = this.#config;
+    const connection = kept ?? this.#connect(driver);
     const timeOut = (): void => {
-      end.abort(new HisError('unknown', 'the query timed out'));
+      connection.abort(new HisError('unknown', 'the query timed out'));
     };
-    const connect = ({ host, port }: Destination) =>
-      connector.connect({ host, port }, end.signal).catch((error: unknown) => {
-        const { code = 'no error code' } = error as NodeJS.ErrnoException;
-        // The drivers would replace this error with their own.
-        end.abort(
-          new HisError(
-            'notSent',
-            isOperatingError(error) ? error.message : `cannot connect to ${database.host}: ${code}`,
-          ),
-        );
-        throw error;
-      });
+    const zones =
+      database.timeZone === undefined
+        ? undefined
+        : { database: database.timeZone, hospital: this.#context.timeZone };
+    const reading = { charset, zones };
     const rows: Row[] = [];
     let characters = 0;
     let columns: readonly string[] | undefined;
     const onRow = (values: object): void => {
       columns ??= Object.keys(values).map((column) => column.toLowerCase());
-      const texts = Object.values(values).map((value) => findText(value, charset));
+      const texts = Object.values(values).map((value) => findText(value, reading));
       for (const [at, column] of columns.entries()) characters += column.length + (texts[at]?.length ?? 0);
       if (rows.push(new Row(columns, texts)) > ROWS_MAX || characters > CHARACTERS_MAX)
-        end.abort(new TooLargeError('refused', 'the result is too large; select fewer rows or columns'));
+        connection.abort(
+          new TooLargeError('refused', 'the result is too large; select fewer rows or columns'),
+        );
     };
-    const tls = database.isTls ? { ca, cert, key: secrets.privateKey } : undefined;
-    const query = { ...statement, database, password: secrets.password ?? '', tls, connect, timeZone, onRow };
     deadline.addEventListener('abort', timeOut);
     try {
-      await Promise.race([once(end.signal, 'abort'), driver.run(query)]);
-      end.signal.throwIfAborted();
-      return rows;
+      const zoned = await connection.run({ ...statement, onRow });
+      this.#takeIdle()?.logOut();
+      this.#idle = connection;
+      connection.rest();
+      return { rows, zoned };
     } catch (error) {
-      throw describeFailure(end.signal.reason ?? error);
+      connection.abort();
+      const failure = describeFailure(error);
+      // The server may have ended the session while it was idle. The query only reads, so it can be repeated.
+      if (kept === undefined || rows.length > 0 || !failure.message.startsWith(OTHER_CAUSE)) throw failure;
+      return await this.#run(driver, undefined, statement, deadline);
     } finally {
       deadline.removeEventListener('abort', timeOut);
-      end.abort();
     }
   }
 }

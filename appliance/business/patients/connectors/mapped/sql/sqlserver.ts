@@ -17,7 +17,7 @@ function valueOf({ value, metadata: { type } }: Column): unknown {
 export const driver: Driver = {
   marker: (position) => `@p${String(position)}`,
   testSql: 'SELECT 1',
-  async run({ database, password, tls, connect, sql, parameters, timeoutMs, onRow }) {
+  async open({ database, password, tls, connect }) {
     const connection = new Connection({
       server: database.host,
       authentication: { type: 'default', options: { userName: database.username, password } },
@@ -32,42 +32,55 @@ export const driver: Driver = {
         cryptoCredentialsDetails: { ...tls },
         appName: 'Wardline',
         dateFormat: 'ymd',
-        requestTimeout: timeoutMs,
         maxRetriesOnTransientErrors: 0,
       },
     });
+    let onError: ((error: Error) => void) | undefined;
+    connection.on('error', (error) => onError?.(error));
     const step = (start: (done: (error?: Error | null) => void) => void): Promise<void> =>
-      new Promise((resolve, reject) => {
-        connection.on('error', reject);
+      new Promise<void>((resolve, reject) => {
+        onError = reject;
         start((error) => {
           if (error) reject(error);
           else resolve();
         });
+      }).catch((error: unknown) => {
+        connection.close();
+        throw error;
       });
-    try {
-      await step((done) => {
-        connection.connect(done);
+    const batch = (sql: string): Promise<void> =>
+      step((done) => {
+        connection.execSqlBatch(new Request(sql, done));
       });
-      // In a deadlock with the HIS's own work, this query is the one that ends.
-      await step((done) => {
-        connection.execSqlBatch(new Request('SET DEADLOCK_PRIORITY LOW; BEGIN TRANSACTION', done));
-      });
-      await step((done) => {
-        const request = new Request(sql, done);
-        // An NVARCHAR parameter would keep the server from using the index of a VARCHAR column.
-        for (const [index, value] of parameters.entries())
-          request.addParameter(
-            `p${String(index + 1)}`,
-            /[^ -~]/.test(value ?? '') ? TYPES.NVarChar : TYPES.VarChar,
-            value,
-          );
-        request.on('row', (columns: readonly Column[]) => {
-          onRow(Object.fromEntries(columns.map((column) => [column.metadata.colName, valueOf(column)])));
+    await step((done) => {
+      connection.connect(done);
+    });
+    return {
+      async run({ sql, parameters, timeoutMs, onRow }) {
+        // In a deadlock with the HIS's own work, this query is the one that ends.
+        await batch('SET DEADLOCK_PRIORITY LOW; BEGIN TRANSACTION');
+        await step((done) => {
+          const request = new Request(sql, done);
+          request.setTimeout(timeoutMs);
+          // An NVARCHAR parameter would keep the server from using the index of a VARCHAR column.
+          for (const [index, value] of parameters.entries())
+            request.addParameter(
+              `p${String(index + 1)}`,
+              /[^ -~]/.test(value ?? '') ? TYPES.NVarChar : TYPES.VarChar,
+              value,
+            );
+          request.on('row', (columns: readonly Column[]) => {
+            onRow(Object.fromEntries(columns.map((column) => [column.metadata.colName, valueOf(column)])));
+          });
+          connection.execSql(request);
         });
-        connection.execSql(request);
-      });
-    } finally {
-      connection.close();
-    }
+        await batch('IF @@TRANCOUNT > 0 ROLLBACK');
+        return undefined;
+      },
+      close: () =>
+        step((done) => {
+          connection.once('end', done).close();
+        }),
+    };
   },
 };
