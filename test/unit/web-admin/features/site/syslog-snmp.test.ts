@@ -37,7 +37,7 @@ async function open(t: TestContext) {
 }
 
 spec('syslog and SNMP in the panel', (it) => {
-  it('tests a server before it asks a second person, and keeps passwords out of the records', async (t) => {
+  it('tests a server once a second person has approved it, and keeps passwords out of the records', async (t) => {
     const { panel, syslog } = await open(t);
     const [first, second] = [await panel.logIn(['operations']), await panel.logIn(['operations'])];
     const send = (name: string, payload?: object) =>
@@ -47,13 +47,10 @@ spec('syslog and SNMP in the panel', (it) => {
         headers: panel.headers(first),
         ...(payload && { payload }),
       });
-    const faults = [{ caCertificate: '' }, { caCertificate: 'nonsense' }, { host: 'localhost' }, { port: 1 }];
-    const fields = [];
-    for (const fault of faults)
-      fields.push(
-        (await send('syslog', { ...syslog, ...fault })).json<{ error: ErrorBody }>().error.fields?.[0]?.path,
-      );
-    assert.equal(fields, ['caCertificate', 'caCertificate', 'host', 'host']);
+    const fieldOf = async (fault: object) =>
+      (await send('syslog', { ...syslog, ...fault })).json<{ error: ErrorBody }>().error.fields?.[0]?.path;
+    assert.is(await fieldOf({ caCertificate: 'nonsense' }), 'caCertificate');
+    const faults = [{ caCertificate: '' }, { host: 'localhost' }, { port: 1 }];
 
     panel.answers.set('monitoringStatus', { isSnmpInstalled: true });
     const user = {
@@ -63,7 +60,11 @@ spec('syslog and SNMP in the panel', (it) => {
       privacyPassword: 'hush-hush',
     };
     const requests = [() => send('syslog', syslog), () => send('snmp', user), () => send('syslog')];
-    for (const request of requests) assert.match((await request()).body, /PANEL_APPROVAL_REQUIRED/);
+    for (const request of [
+      ...requests,
+      ...faults.map((fault) => () => send('syslog', { ...syslog, ...fault })),
+    ])
+      assert.match((await request()).body, /PANEL_APPROVAL_REQUIRED/);
     const headers = panel.headers(second);
     const approvals = (await panel.server.inject({ url: '/api/approvals', headers })).json<ApprovalView[]>();
     for (const { approvalId } of approvals)
@@ -73,6 +74,9 @@ spec('syslog and SNMP in the panel', (it) => {
         headers,
         payload: { decision: 'approve' },
       });
+    const fields = [];
+    for (const fault of faults) fields.push(await fieldOf(fault));
+    assert.equal(fields, ['caCertificate', 'host', 'host']);
     const otherCas = { ...syslog, caCertificate: syslog.caCertificate.repeat(2) };
     assert.match((await send('syslog', otherCas)).body, /PANEL_APPROVAL_REQUIRED/);
     for (const request of requests) assert.is((await request()).statusCode, 200);
