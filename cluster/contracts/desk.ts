@@ -78,7 +78,7 @@ export interface ContactChange {
 }
 
 export interface DeskSchedule {
-  /** The upcoming appointments that are booked or confirmed, earliest first. */
+  /** The upcoming appointments that are booked, confirmed or unconfirmed, earliest first. */
   readonly appointments: readonly (Referenced<Appointment> & { readonly isClinicCancelled?: boolean })[];
   readonly openChanges: readonly OpenChange[];
   readonly isStale: boolean;

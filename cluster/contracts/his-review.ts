@@ -1,7 +1,6 @@
 /** The review list of the business process: messages from hospital systems that were put on no patient's card. */
 import { method } from '../base/contract.js';
-import { integer, oneOf, optional, text } from '../base/params.js';
-import { HOLD_KINDS, POLL_NAMES, type HoldKind, type PollName } from '../schema/his-catalogue.js';
+import { oneOf, optional, text } from '../base/params.js';
 import type { Patient } from './patient.js';
 
 /** The value in which a message contradicts the patient that it names. */
@@ -76,19 +75,6 @@ export interface InputCount {
   readonly lastWallMs: number;
 }
 
-/** The records of one day that a poll has not stored, because too many have changed at once. Contains no patient data. */
-export interface HeldChanges {
-  readonly feed: PollName;
-  readonly kind: HoldKind;
-  readonly day: string;
-  readonly count: number;
-  /** When the last of them was held. */
-  readonly wallMs: number;
-}
-
-/** `dismiss` keeps each record as it is, until the HIS changes it again. */
-export type HoldDecision = 'apply' | 'dismiss';
-
 const id = text(64);
 
 /** A method with an `id` throws HIS_NOT_FOUND unless that entry is open. */
@@ -97,7 +83,6 @@ export const HIS_REVIEW_CONTRACT = {
   reviews: method({}).returns<{
     readonly entries: readonly ReviewEntry[];
     readonly count: number;
-    readonly heldChanges?: readonly HeldChanges[];
   }>(),
   reviewContent: method({ id }).returns<ReviewContent>(),
   /**
@@ -114,18 +99,6 @@ export const HIS_REVIEW_CONTRACT = {
     patientId: optional(text(200)),
   }).returns<{ readonly patientRefs: readonly string[] }>(),
   discardReview: method({ id }).returns<{ readonly done: true }>(),
-  /**
-   * Takes effect at the next poll, for the records that are still as they were held.
-   * @throws HIS_NOT_FOUND if the group has changed since it was listed.
-   */
-  decideHeldChanges: method({
-    feed: oneOf(...POLL_NAMES),
-    kind: oneOf(...HOLD_KINDS),
-    day: text(10),
-    count: integer(1),
-    wallMs: integer(0),
-    decision: oneOf<HoldDecision>('apply', 'dismiss'),
-  }).returns<{ readonly done: true }>(),
   /** Returns the counts of all nodes for the last 30 days. */
   inputCounts: method({}).returns<{ readonly counts: readonly InputCount[] }>(),
 };

@@ -36,7 +36,6 @@ export const PANEL_METHODS = {
     'discardReview',
     'loadedFiles',
     'discardFile',
-    'decideHeldChanges',
     'inputCounts',
     'deskAbilities',
   ],

@@ -60,6 +60,10 @@ const OWNER = {
   patientId: { ...SUBJECT.patientId, isRequired: true },
   patientPhones: { en: "Patient's phone numbers", zh: '患者电话' },
 } satisfies Fields;
+const BOOKER = {
+  ...OWNER,
+  patientPhones: { en: 'Phone numbers given for this booking', zh: '本次预约所留电话' },
+} satisfies Fields;
 
 const RECORDS = {
   patient: {
@@ -151,6 +155,7 @@ const BOOKED = [
   'feeYuan',
 ];
 const PERIOD = ['from', 'to'];
+const POLLED = [...PERIOD, 'since'];
 
 const KINDS = {
   test: { mode: 'test' },
@@ -161,10 +166,10 @@ const KINDS = {
   listSlots: { mode: 'query', use: 'slots', takes: ['departmentCode', ...PERIOD], record: 'slot' },
   listReports: { mode: 'query', use: 'reports', takes: PATIENT, record: 'report' },
   listMedication: { mode: 'query', use: 'medication', takes: PATIENT, record: 'medication' },
-  pollPatients: { mode: 'poll', use: 'patients', takes: PERIOD, record: 'patient' },
-  pollAppointments: { mode: 'poll', use: 'appointments', takes: PERIOD, record: 'appointment' },
-  pollEncounters: { mode: 'poll', use: 'encounters', takes: PERIOD, record: 'encounter' },
-  pollReports: { mode: 'poll', use: 'reports', takes: PERIOD, record: 'report' },
+  pollPatients: { mode: 'poll', use: 'patients', takes: POLLED, record: 'patient' },
+  pollAppointments: { mode: 'poll', use: 'appointments', takes: POLLED, record: 'appointment' },
+  pollEncounters: { mode: 'poll', use: 'encounters', takes: POLLED, record: 'encounter' },
+  pollReports: { mode: 'poll', use: 'reports', takes: POLLED, record: 'report' },
   book: { mode: 'write', use: 'booking', takes: ['slotId', ...BOOKED], record: 'booking' },
   confirm: { mode: 'write', use: 'booking', takes: ['appointmentId', 'queueNumber', ...BOOKED] },
   cancel: { mode: 'write', use: 'booking', takes: ['appointmentId', 'queueNumber', ...BOOKED] },
@@ -189,15 +194,18 @@ export type OperationName = keyof typeof KINDS;
 export const OPERATIONS: Readonly<Record<OperationName, OperationKind>> = KINDS;
 export const OPERATION_NAMES = Object.keys(KINDS) as [OperationName, ...OperationName[]];
 
-/** Patients come first, so that a death or a new number is known before anybody is contacted. */
-export const POLL_NAMES = ['pollPatients', 'pollAppointments', 'pollEncounters', 'pollReports'] as const;
+/** In the order of their urgency. A reminder must not go out from a stale appointment. */
+export const POLL_NAMES = ['pollAppointments', 'pollPatients', 'pollEncounters', 'pollReports'] as const;
 export type PollName = (typeof POLL_NAMES)[number];
 /** The defaults of a polled operation. */
 export const INTERVAL_SECONDS = 20;
 export const DAYS_AHEAD = 30;
-/** What a poll has found of the records that wait for a person. */
-export const HOLD_KINDS = ['missing', 'cancelled', 'changed'] as const;
-export type HoldKind = (typeof HOLD_KINDS)[number];
+/** The lists that can say that the HIS cancels a record by deleting its row. */
+export const DELETING_LISTS: readonly OperationName[] = [
+  'listAppointments',
+  'pollAppointments',
+  'pollEncounters',
+];
 
 const MODES: Readonly<Record<MappedConfig['kind'], readonly OperationKind['mode'][]>> = {
   soap: ['test', 'query', 'poll', 'write'],
@@ -226,10 +234,17 @@ export function isList(name: OperationName): boolean {
   return ['query', 'poll', 'event'].includes(OPERATIONS[name].mode);
 }
 
+/** Whether a total can be mapped, with which the answer is compared. A database returns every row. */
+export function hasTotal(kind: MappedConfig['kind'], name: OperationName): boolean {
+  const { mode, record = '' } = OPERATIONS[name];
+  return ['soap', 'http'].includes(kind) && (mode === 'poll' || (mode === 'query' && record in STATUSES));
+}
+
 export function fieldsOf(name: OperationName): Fields {
   const { record, mode } = OPERATIONS[name];
   if (record === undefined) return {};
-  return record in STATUSES ? { ...RECORDS[record], ...(mode === 'query' ? ASKED : OWNER) } : RECORDS[record];
+  const owner = record === 'appointment' ? BOOKER : OWNER;
+  return record in STATUSES ? { ...RECORDS[record], ...(mode === 'query' ? ASKED : owner) } : RECORDS[record];
 }
 
 /** A record whose code is mapped to `ignored` is left out. */

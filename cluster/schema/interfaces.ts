@@ -210,6 +210,10 @@ const OperationSchema = Type.Object(
     daysAhead: Type.Optional(count(1, 180)),
     /** The patients who were last changed up to this many days ago are read once. */
     daysBack: Type.Optional(count(1, 7300)),
+    /** Where a service says how many records match, whether or not it returns them all. */
+    totalPath: Type.Optional(path),
+    /** A record that the list no longer has is cancelled. Otherwise an appointment is then unconfirmed. */
+    cancelsByDeleting: Type.Optional(Type.Boolean()),
   },
   strict,
 );

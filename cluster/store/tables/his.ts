@@ -195,6 +195,12 @@ export const HIS_TABLES = defineTables({
   PRIMARY KEY (file_id, position))`,
       ...trackChanges('his_files'),
     ],
+    71: [
+      // A polled appointment's interface and ID, which stay when its patient changes (docs/adr/0154). Only release 1.3 uses
+      // the columns of a hold.
+      'ALTER TABLE his_polled ADD COLUMN record_key TEXT',
+      'CREATE INDEX his_polled_key ON his_polled (record_key) WHERE record_key IS NOT NULL',
+    ],
   },
   tables: {
     // A restore or a failback must not bring back a file that has been discarded, or store an approved one again.

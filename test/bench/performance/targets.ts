@@ -593,6 +593,19 @@ export const SECTIONS: readonly Section[] = [
       },
       {
         source: 'his-poll',
+        metric: 'changeSeenLoadingMs',
+        what: 'The same while 200,000 patients are being loaded',
+        unit: 'ms',
+        atMost: { p95: 60_000 },
+      },
+      {
+        source: 'his-poll',
+        metric: 'idleRowsPerMinute',
+        what: 'Rows fetched a minute with a changed-since column and no change',
+        atMost: { max: 10_000 },
+      },
+      {
+        source: 'his-poll',
         metric: 'idlePollWrites',
         what: 'Writes of a poll that finds no change',
         atMost: { max: 2 },

@@ -275,6 +275,19 @@ spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await see('.desk-appointments li', '10:30-11:00时间冲突');
     await screenshot('desk-session');
     assert.equal(await findViolations(pages.page), []);
+
+    // The first appointment leaves the HIS's list, and the next booking reads the list again.
+    his.appointments = his.appointments.slice(1);
+    await pages.page.locator('.desk-slots [role=option]', { hasText: '13:30-17:00' }).first().click();
+    await see('.desk-confirmation button:focus');
+    await press('Enter');
+    const doubted = pages.page.locator('.desk-appointments li', {
+      hasText: /10:45待核实.*HIS 中查不到此预约/,
+    });
+    await doubted.waitFor();
+    assert.is(await doubted.getByRole('button').count(), 0);
+    await screenshot('desk-unconfirmed');
+    assert.equal(await findViolations(pages.page), []);
   });
 
   it('charts the bookings by channel for a supervisor', async () => {

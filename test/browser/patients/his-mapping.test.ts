@@ -108,6 +108,16 @@ spec('mapping a HIS in the panel', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(await findViolations(page), []);
   });
 
+  it('offers a total and cancellation by deletion for a polled list', async () => {
+    await choose('新增接口', 'JSON 服务');
+    await choose('新增服务', '按时段查询全部预约');
+    await field('总条数的路径（可选）').fill('$.total');
+    await pages.page.getByRole('switch', { name: 'HIS 以删除记录的方式取消' }).check();
+    await shoot('polled-list-zh');
+    assert.equal(await findViolations(pages.page), []);
+    await pages.page.reload();
+  });
+
   it('imports a profile for pushed events, tries a message, and exports it without the token', async () => {
     const { page } = pages;
     await pages.setLanguage('en');

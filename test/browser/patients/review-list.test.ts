@@ -102,42 +102,6 @@ spec('hospital inputs in the panel', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(audited, ['hisReviewReplayed', 'hisReviewAssigned', 'hisReviewDiscarded']);
   });
 
-  it('lets a duty manager accept the mass change of one day', async (t) => {
-    const { pages, page, shoot } = await open(t, 'dutyManager');
-    const { panel } = pages;
-    const [first, second] = ['2027-01-02', '2027-01-03'].map((day) => ({
-      feed: 'pollAppointments',
-      kind: 'missing',
-      day,
-      count: 37,
-      wallMs: 1_798_800_000_000,
-    }));
-    const decisions: unknown[] = [];
-    panel.answers
-      .set('interfaces', { version: 0, interfaces: [] })
-      .set('reviews', () => ({
-        entries: [],
-        count: 0,
-        heldChanges: [first, second].slice(decisions.length),
-      }))
-      .set('decideHeldChanges', (params: unknown) => ({ done: decisions.push(params) > 0 }));
-    await pages.goTo('interfaces');
-    const choice = page.getByRole('checkbox', { name: '2027-01-02' });
-    for (const language of ['zh', 'en'] as const) {
-      await pages.setLanguage(language);
-      await pages.show({});
-      await choice.waitFor();
-      await shoot(`mass-change-${language}`);
-      assert.equal(await findViolations(page), []);
-    }
-    await choice.check();
-    await page.getByRole('button', { name: 'Accept the change' }).click();
-    await page.getByRole('button', { name: 'OK' }).click();
-    await choice.waitFor({ state: 'detached' });
-    assert.equal(decisions, [{ ...first, decision: 'apply' }]);
-    assert.ok(panel.store.entries.some(({ action }) => action === 'hisMassChangeAccepted'));
-  });
-
   it("lets a duty manager see and approve a colleague's file, and discard another", async (t) => {
     const { pages, page, shoot } = await open(t, 'dutyManager');
     for (const method of METHODS) pages.panel.answers.set(method, site.a.business.panelMethods[method]);

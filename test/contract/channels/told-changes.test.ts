@@ -119,7 +119,6 @@ spec('telling patients what has changed', { deadlineMs: 120_000 }, (it, before) 
 
   it('tells the same for any history, whether it arrives as HL7 or as polled states', async (t) => {
     const rng = seededRng('fed and polled');
-    // Many deletions at once would wait for a person.
     const histories = Array.from({ length: 20 }, (_, index) => makeHistory(rng, index % 5 === 0));
     assert.match(JSON.stringify(histories), 'deleted');
     const { scene, his, send, put, usePolling, poll } = await open(t);
@@ -130,7 +129,11 @@ spec('telling patients what has changed', { deadlineMs: 120_000 }, (it, before) 
     }
     await usePolling();
     for (let step = 0; step < 5; step += 1) {
-      for (const [index, history] of histories.entries()) put(100 + index, history[step]);
+      for (const [index, history] of histories.entries()) {
+        const visit = history[step]!;
+        // An S17 states the deletion. A list can only say the same with a status.
+        put(100 + index, visit.status === 'deleted' ? { ...visit, ...CANCELLED } : visit);
+      }
       await poll();
       await scene.settle();
     }

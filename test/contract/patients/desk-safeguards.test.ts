@@ -80,7 +80,8 @@ spec('safeguards of the appointment desk', { deadlineMs: 60_000 }, (it, before) 
     const { agent } = await serveDeskCall(t, store, a, 'c1', OWN_NUMBER);
     assert.is(await agent.identify(BIRTH_DATE, true), 'confirmed');
     const { ref: patientRef, appointments } = await agent.patient();
-    const [slot] = await agent.slots({ moved: { patientRef, appointmentRef: appointments[0]!.ref } });
+    const listed = appointments.find(({ doubt }) => doubt === undefined)!;
+    const [slot] = await agent.slots({ moved: { patientRef, appointmentRef: listed.ref } });
     assert.is(slot?.department, '骨科');
   });
 

@@ -62,7 +62,6 @@ async function failAt(
       await site.statuses(0, 1, 2, 5, 6),
       (await site.card(1))?.appointments[0]?.startWallMs,
       (await site.card(3))?.patient.phones,
-      await site.held(),
       await store.query(
         ['SELECT COUNT(*) AS writes, COUNT(DISTINCT ref) AS items FROM item_writes'],
         'weak',
@@ -70,11 +69,10 @@ async function failAt(
       ),
     ],
     [
-      'cancelled booked cancelled booked booked',
+      'cancelled booked unconfirmed unconfirmed booked',
       site.wallMsAt(2),
       ['13800138000'],
-      '1 missing',
-      [{ writes: 6, items: 6 }],
+      [{ writes: 7, items: 7 }],
     ],
     `transaction ${position}`,
   );

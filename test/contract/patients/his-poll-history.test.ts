@@ -7,9 +7,6 @@ import { phoneOf, PolledHis, PolledSite } from '#test/support/his/polled-his.js'
 import { assert, spec } from '#test/support/spec.js';
 import { copyTables } from '#test/support/store/copy-tables.js';
 import { openMemoryStore } from '#test/support/store/test-store.js';
-import { waitFor } from '#test/support/wait.js';
-
-const SLOW = { deadlineMs: 60_000 };
 
 spec('the older patients of a polled HIS', { deadlineMs: 120_000 }, (it) => {
   it('are read once, by either node, and get a broadcast', async (t) => {
@@ -45,24 +42,6 @@ spec('the older patients of a polled HIS', { deadlineMs: 120_000 }, (it) => {
     });
     await scene.until(id, { delivered: 3 });
   });
-
-  it('wait for a person if they would change many cards', async (t) => {
-    const site = await PolledSite.open(t, openMemoryStore(t));
-    const phones = '13800000000';
-    const rows = site.book(101);
-    await site.poll();
-    site.his.patients = [
-      ...rows.map((row) => ({ id: row['patientId']!, phones, changed: site.at(-33) })),
-      { id: 'P200', phones, changed: site.at(-34) },
-    ];
-    await site.configure({ pollPatients: { daysBack: 34 } });
-    await waitFor('the change is held', () => site.poll().then(() => site.held()), SLOW);
-    await site.poll();
-    assert.equal([await site.held(), await site.card(200)], ['101 changed', undefined]);
-    await site.decide('apply');
-    await site.poll(2);
-    for (const index of [0, 200]) assert.equal((await site.card(index))?.patient.phones, [phones]);
-  });
 });
 
 spec('polling across a promotion', { deadlineMs: 120_000 }, (it) => {
@@ -90,12 +69,8 @@ spec('polling across a promotion', { deadlineMs: 120_000 }, (it) => {
     await dr.features.find((one) => one instanceof HisFeature)!.parts.conflicts.joinAll();
     await site.poll(2, [dr]);
     assert.equal(
-      [
-        await site.statuses(0, 1, 6, 7),
-        (await site.card(2))?.appointments[0]?.startWallMs,
-        await site.held(),
-      ],
-      ['cancelled booked booked cancelled', site.wallMsAt(1), ''],
+      [await site.statuses(0, 1, 6, 7), (await site.card(2))?.appointments[0]?.startWallMs],
+      ['cancelled booked booked unconfirmed', site.wallMsAt(1)],
     );
   });
 });

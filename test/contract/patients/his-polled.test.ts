@@ -134,21 +134,27 @@ spec('a polled HIS', { deadlineMs: 90_000 }, (it, before) => {
     assert.equal(await stays(), ['late ended true', 'new ended true', 'old ended false']);
     site.his.encounters.splice(1);
     await site.poll(3);
+    assert.equal(await stays(), ['late ended true', 'new ended true', 'old ended false']);
+    await site.configure({ pollEncounters: { cancelsByDeleting: true } });
+    const gone = site.his.encounters.push(stay('new', site.at(0, '10:06'))) - 1;
+    await site.poll();
+    site.his.encounters.splice(gone);
+    await site.poll(3);
     assert.equal(await stays(), ['late ended true', 'new cancelled true', 'old ended false']);
   });
 
-  it('has a deleted appointment cancelled at the second poll, but not one that has moved or begun', async (t) => {
+  it('has a deleted appointment cancelled at the second poll if it says so, but not one that has moved or begun', async (t) => {
     const { site, his, rows } = await open(t, 18);
     const [begun] = site.book(1, { start: site.at(0) });
-    await site.configure({ pollAppointments: { daysAhead: 16 } });
+    await site.configure({ pollAppointments: { daysAhead: 16, cancelsByDeleting: true } });
     await site.poll();
     change([rows[1]!], { start: site.at(16), doctor: '' });
     change([rows[2]!], { start: site.at(90) });
     his.appointments = his.appointments.filter((row) => row !== rows[0] && row !== begun);
     await site.poll();
-    assert.is(await site.statuses(0), 'booked');
+    assert.is(await site.states(0), 'missing');
     await site.poll();
-    assert.is(await site.statuses(0, 1, 2, 18), 'cancelled booked booked booked');
+    assert.is(await site.states(0, 1, 2, 18), 'deleted booked booked booked');
     const [near, far] = [(await site.card(1))!.appointments[0]!, (await site.card(2))!.appointments[0]!];
     assert.equal(
       [near.startWallMs, near.doctor, far.startWallMs],
@@ -160,82 +166,31 @@ spec('a polled HIS', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('cancels nothing with a failed, empty, partial or cut-off answer', async (t) => {
-    const { site, his, panel } = await open(t, 11);
+    const { site, his } = await open(t, 11);
     await site.configure({ listAppointments: null });
     const faults: readonly (readonly [string, (rows: HisRow[]) => HisRow[] | undefined])[] = [
-      ['', () => undefined],
-      ['11 missing', () => []],
-      ['4 missing', (rows) => rows.slice(4)],
-      ['1 missing', (rows) => rows.slice(-10)],
-      ['1 missing', (rows) => rows.map((row, at) => (at === 0 ? { ...row, id: '' } : row))],
+      ['booked booked', () => undefined],
+      ['missing missing', () => []],
+      ['missing booked', (rows) => rows.slice(4)],
+      ['missing booked', (rows) => rows.slice(-10)],
+      ['missing booked', (rows) => rows.map((row, at) => (at === 0 ? { ...row, id: '' } : row))],
     ];
-    for (const [held, fault] of faults) {
+    for (const [states, fault] of faults) {
       his.distort = (code, rows) => (code === 'pollAppointments' ? fault(rows) : rows);
       await site.poll(3);
-      assert.equal([await site.statuses(0), await site.held()], ['booked', held]);
+      assert.is(await site.states(0, 10), states);
       his.distort = (_code, rows) => rows;
       await site.poll();
-      assert.is(await site.held(), '');
+      assert.is(await site.states(0, 10), 'booked booked');
     }
-    await site.configure({});
+  });
+
+  it("leaves a polled appointment to the poll if only the patient's own list lacks it", async (t) => {
+    const { site, his, panel } = await open(t, 1);
     his.appointments = [];
+    site.skip(1000);
     const card = await panel('patientCard', { patientRef: (await site.card(0))!.ref, refresh: true });
     assert.is(card.appointments[0]?.status, 'booked');
-  });
-
-  it('has the last appointment of a day cancelled only by a person', async (t) => {
-    const { site, his, rows } = await open(t, 1);
-    for (const [decision, status] of [
-      ['dismiss', 'booked'],
-      ['apply', 'cancelled'],
-    ] as const) {
-      his.appointments = rows;
-      await site.poll();
-      his.appointments = [];
-      await site.poll(2);
-      assert.is(await site.held(), '1 missing');
-      await site.decide(decision);
-      await site.poll(2);
-      assert.equal([await site.statuses(0), await site.held()], [status, '']);
-    }
-  });
-
-  it('has a mass change held for a person, while single changes pass', async (t) => {
-    const { site, rows, panel } = await open(t, 30);
-    change(rows.slice(0, 25), { status: 'cancelled' });
-    await site.poll();
-    const [seen] = (await panel('reviews')).heldChanges!;
-    assert.ok((await panel('status')).alarms.some(({ code }) => code === 'hisMassChange'));
-    change([rows[0]!], { status: 'booked' });
-    change([rows[1]!], { location: '二楼' });
-    change([rows[29]!], { status: 'cancelled' });
-    await site.poll();
-    assert.equal(
-      [await site.statuses(0, 1, 2, 29), await site.held()],
-      ['booked booked booked cancelled', '24 cancelled'],
-    );
-    assert.match(
-      await panel('decideHeldChanges', { ...seen!, decision: 'apply' }).then(() => '', String),
-      /not found/,
-    );
-    await site.decide('apply');
-    await site.poll();
-    assert.equal([await site.statuses(0, 1, 2), await site.held()], ['booked cancelled cancelled', '']);
-  });
-
-  it("has a shift of all times, and a change of many patients' numbers, held too", async (t) => {
-    const { site, his, rows } = await open(t, 101);
-    change(rows, { start: site.at(2) });
-    his.patients = rows.map((row) => ({ id: row['patientId']!, phones: '13800000000', changed: site.at(0) }));
-    await site.poll();
-    assert.is(await site.held(), '101 changed,101 changed');
-    await site.decide('dismiss');
-    await site.poll(3);
-    const { patient, appointments } = (await site.card(0))!;
-    assert.equal(
-      [patient.phones, appointments[0]?.startWallMs, await site.held()],
-      [[phoneOf(0)], site.wallMsAt(1), ''],
-    );
   });
 
   it('has each bad row counted once with its field, and costs one write when idle', async (t) => {
@@ -246,10 +201,7 @@ spec('a polled HIS', { deadlineMs: 90_000 }, (it, before) => {
     change([rows[3]!], { patientName: '李娜', status: 'cancelled' });
     change([rows[4]!], { status: 'cancelled' });
     await site.poll(3);
-    assert.equal(
-      [await site.statuses(0, 1, 2, 3, 4), await site.held()],
-      ['booked booked booked booked cancelled', ''],
-    );
+    assert.is(await site.states(0, 1, 2, 3, 4), 'unknownStatus unreadable doubled unreadable cancelled');
     assert.equal(
       (await site.a.panel('inputCounts')).counts.map(({ name, count }) => `${name} ${count}`),
       ['id', 'start', 'status'].map((field) => `pollAppointments.${field} 1`),
@@ -266,18 +218,27 @@ spec('a polled HIS', { deadlineMs: 90_000 }, (it, before) => {
     assert.equal([await site.statuses(0), (await readBaseline()).length], ['cancelled', 1]);
   });
 
-  it("keeps an appointment whose row in the patient's own list is unusable", async (t) => {
+  it("has an appointment in doubt that the patient's own list lacks, garbles or doubles", async (t) => {
     const { site, his, panel } = await open(t);
     his.patients = [P1];
     const [first] = site.book(2, { patientId: 'P1' });
-    const count = async () =>
-      (await panel('patientCards', { number: P1.phones, refresh: true })).cards[0]?.appointments.length;
-    assert.is(await count(), 2);
-    change([first!], { status: '7' });
-    site.skip(1000);
-    assert.is(await count(), 2);
-    his.appointments.shift();
-    assert.is(await count(), 1);
+    const second = { ...his.appointments[1]!, start: site.at(2) };
+    const states = async (...rows: HisRow[]) => {
+      his.appointments = [...rows, second];
+      site.skip(1000);
+      const [card] = (await panel('patientCards', { number: P1.phones, refresh: true })).cards;
+      return card!.appointments.map((one) => one.doubt?.reason ?? one.isDeleted ?? one.status).join(' ');
+    };
+    const faults = {
+      unknownStatus: [{ ...first!, status: '7' }],
+      unreadable: [{ ...first!, start: '上午' }],
+      doubled: [first!, { ...first!, status: 'cancelled' }],
+      missing: [],
+    };
+    for (const [reason, rows] of Object.entries(faults))
+      assert.equal([await states(first!), await states(...rows)], ['booked booked', `booked ${reason}`]);
+    await site.configure({ listAppointments: { cancelsByDeleting: true } });
+    assert.equal([await states(...faults.unreadable), await states()], ['booked missing', 'booked true']);
   });
 
   it("confirms a file's appointment, and does not undo a cancellation made during its answer", async (t) => {
@@ -333,7 +294,7 @@ spec('a polled HIS', { deadlineMs: 90_000 }, (it, before) => {
     const [asked, answer] = [once(events, 'asked'), once(events, 'answer')];
     his.distort = (code, rows) => {
       events.emit('asked');
-      return code === 'pollPatients' || code === 'listSlots' ? answer.then(() => rows) : rows;
+      return code === 'pollAppointments' || code === 'listSlots' ? answer.then(() => rows) : rows;
     };
     his.requests.length = 0;
     site.skip(31_000);
@@ -342,7 +303,7 @@ spec('a polled HIS', { deadlineMs: 90_000 }, (it, before) => {
     const copying = runJob(a, 'his-slots');
     await runJob(b, 'his-lists');
     assert.is((await a.panel('patientCards', { number: P1.phones, refresh: true })).cards.length, 1);
-    assert.equal(his.requests, ['pollPatients', 'findPatients', 'listAppointments']);
+    assert.equal(his.requests, ['pollAppointments', 'findPatients', 'listAppointments']);
     assert.equal(
       (await a.panel('findSlots', query)).slots.map(({ placesLeft }) => placesLeft),
       [5],

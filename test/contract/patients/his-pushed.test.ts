@@ -47,8 +47,7 @@ spec('mapped interfaces on a site', { deadlineMs: 30_000 }, (it, before) => {
     const [a, b] = [await openNode(t), await openNode(t)];
     await a.panel('putInterface', { config: pushConfig(2580), by: 'test' });
     await b.node.tick();
-    const card = async () =>
-      (await b.panel('patientCards', { number: '13911110001', refresh: false })).cards[0]!;
+    const card = async () => (await b.panel('patientCards', { identifier: 'P1', refresh: false })).cards[0]!;
     const statuses = async () => (await card()).appointments.map(({ status }) => status).toSorted();
     return { a, b, card, statuses };
   }
@@ -71,6 +70,14 @@ spec('mapped interfaces on a site', { deadlineMs: 30_000 }, (it, before) => {
       (await store.query(["SELECT 1 FROM his_items WHERE kind = 'encounter'"], 'weak', 5000)).length,
       1,
     );
+  });
+
+  it('put an appointment in doubt that gets an unknown code, and keep its number off the card', async (t) => {
+    const { a, b, card } = await openSite(t);
+    await a.push(v3Message(10, v3Appointment('A1', 'active', START)));
+    assert.equal((await b.panel('patientCards', { number: '13911110001', refresh: false })).cards, []);
+    assert.is(await a.push(v3Message(20, v3Appointment('A1', 'paid', START))), 'AE M20');
+    assert.is((await card()).appointments[0]?.doubt?.reason, 'unknownStatus');
   });
 
   it("keep an unknown code for a replay, and another person's appointment off the card", async (t) => {

@@ -1,4 +1,5 @@
 /** What real hospital systems send, from the message to the agent's card, with default settings and a test store. */
+import { HisFeature } from '#appliance/business/patients/his/feature.js';
 import { IndexKeys } from '#appliance/business/patients/patient-index/index-keys.js';
 import { encryptFields } from '#appliance/business/patients/patient-index/index-rows.js';
 import { isOperatingError } from '#cluster/base/errors.js';
@@ -389,6 +390,31 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     }
   });
 
+  it('has an appointment in doubt after a message about it that cannot be used', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    const booking = [...VISIT, pid('1', ZHAO)];
+    const read = async () =>
+      (await site.card('1')).appointments.map(({ status, doubt }) => doubt?.reason ?? status).join();
+    for (const [type, segments, reason] of [
+      ['SIU^S14', [line('SCH', { 2: 'A1', 25: 'TINGZHEN' }), START, pid('1')], 'unknownStatus'],
+      ['SIU^S13', ['SCH||A1', line('TQ1', { 7: 'tomorrow' }), pid('1')], 'unreadable'],
+      ['SIU^S15', [...VISIT, pid('1', QIAN)], 'unreadable'],
+    ] as const) {
+      await site.store('SIU^S12', ...booking);
+      assert.is(await read(), 'booked');
+      assert.match(await site.send(type, ...segments), /^(AE|held) /);
+      await site.a.indexMessages();
+      assert.is(await read(), reason, type);
+    }
+    // A change need not state a status.
+    await site.store('SIU^S14', ...booking);
+    assert.is(await read(), 'booked');
+    await site.store('SIU^S15', ...booking);
+    await site.send('SIU^S13', 'SCH||A1', pid('1'));
+    await site.a.indexMessages();
+    assert.is(await read(), 'cancelled');
+  });
+
   it('applies a cancellation that arrives after a later change without a status', async (t) => {
     const site = await Hl7Site.open(t, store);
     await site.store('SIU^S12', ...VISIT, pid('1'));
@@ -414,10 +440,10 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     const cases = [
       ['1', ['P1|F1'], 'P1', 'AA', 'cancelled'],
       ['2', ['P2'], 'P2|F2', 'AA', 'cancelled'],
-      ['3', ['|F3'], 'P3', 'held SCH-2', 'booked'],
-      ['4', ['P4'], '|F4', 'held SCH-2', 'booked'],
-      ['5', ['P5|F5', 'P5|G5'], 'P5', 'held SCH-2', 'booked,booked'],
-      ['6', ['P6|F6'], 'F6', 'held SCH-2', 'booked'],
+      ['3', ['|F3'], 'P3', 'held SCH-2', 'unconfirmed'],
+      ['4', ['P4'], '|F4', 'held SCH-2', 'unconfirmed'],
+      ['5', ['P5|F5', 'P5|G5'], 'P5', 'held SCH-2', 'unconfirmed,unconfirmed'],
+      ['6', ['P6|F6'], 'F6', 'held SCH-2', 'unconfirmed'],
     ] as const;
     for (const [id, bookings, cancelled, ...expected] of cases) {
       for (const ids of bookings) await site.store('SIU^S12', `SCH|${ids}`, START, pid(id));
@@ -433,17 +459,26 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     assert.is(await statusesOf(site, '7'), 'cancelled');
   });
 
-  it('leaves an appointment that moves to another patient open on one card', async (t) => {
+  it('leaves an appointment that moves to another patient on one card, and cancelled on none', async (t) => {
     const site = await Hl7Site.open(t, store);
     const read = () => Promise.all(['1', '2', '3'].map((id) => statusesOf(site, id)));
     await site.store('SIU^S12', ...VISIT, pid('1'));
     const late = site.next('SIU^S13', ...VISIT, pid('2'));
     await site.store('SIU^S14', ...VISIT, pid('3'));
     await site.deliver(late);
-    assert.equal(await read(), ['cancelled', 'cancelled', 'booked']);
+    assert.equal(await read(), ['', '', 'booked']);
     assert.is(await site.send('SIU^S12', ...VISIT, pid('2')), 'held SCH-2');
     await site.store('SIU^S14', ...VISIT, pid('1'));
-    assert.equal(await read(), ['booked', 'cancelled', 'cancelled']);
+    assert.equal(await read(), ['booked', '', '']);
+    const { directory, keys } = site.a.features.find((one) => one instanceof HisFeature)!.parts;
+    const [moved] = await directory.latest.listItems(
+      (await directory.latest.find(keys.patientRef('1')))!,
+      'appointment',
+    );
+    assert.equal(
+      [moved?.formerPatientIds, await directory.latest.findMove(keys.itemRef('appointment', '3', 'A1'))],
+      [['1', '3'], '1'],
+    );
     await site.store(MERGE, pid('4'), 'MRG|1');
     await site.store('SIU^S14', ...VISIT, pid('4'));
     assert.is(await statusesOf(site, '4'), 'booked');

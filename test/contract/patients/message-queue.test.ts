@@ -158,7 +158,10 @@ spec('the queue of HL7 messages', { deadlineMs: 30_000 }, (it, before) => {
           .join(),
         cards: cards.map(({ patient, appointments, reports }) => ({
           patient,
-          items: [...appointments, ...reports].map(({ ref, ...item }) => JSON.stringify(item)).toSorted(),
+          // The two runs store a doubt at different times.
+          items: [...appointments.map((one) => ({ ...one, doubt: one.doubt?.reason })), ...reports]
+            .map(({ ref, ...item }) => JSON.stringify(item))
+            .toSorted(),
         })),
       };
     };

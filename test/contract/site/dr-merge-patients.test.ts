@@ -153,7 +153,7 @@ spec('merging two patient indexes', { deadlineMs: 60_000 }, (it, before) => {
       assert.equal(await site.idsOf({ identifier: '2' }), ['2']);
     });
 
-    it(`drops an appointment that the HIS no longer listed to the ${one} store, in a ${way}`, async (t) => {
+    it(`keeps an appointment in doubt that the HIS no longer listed to the ${one} store, in a ${way}`, async (t) => {
       const { site, at, split, [way]: combine } = await open(t);
       await site.store('SIU^S12', ...VISIT, pid('1'));
       const { ref: patientRef } = await site.card('1');
@@ -165,9 +165,10 @@ spec('merging two patient indexes', { deadlineMs: 60_000 }, (it, before) => {
       });
       await split();
       await at(one).a.panel('patientCard', { patientRef, refresh: true });
-      assert.is((await site.card('1')).appointments.length, 0, 'the query removes it');
+      const read = async () => (await site.card('1')).appointments.map(({ doubt }) => doubt?.reason);
+      assert.equal(await read(), ['missing']);
       await combine();
-      assert.equal((await site.card('1')).appointments, []);
+      assert.equal(await read(), ['missing']);
     });
   }
 

@@ -62,6 +62,8 @@ export class PolledHis {
   readonly requests: string[] = [];
   /** Changes or delays an answer. Undefined is a failure of the server. */
   distort = (_code: string, rows: HisRow[]): HisRow[] | undefined | Promise<HisRow[]> => rows;
+  /** The most rows of an answer, whose `/r/total` counts them all. */
+  pageSize = Infinity;
   #url = '';
 
   static async open(t: TestContext): Promise<PolledHis> {
@@ -98,7 +100,9 @@ export class PolledHis {
     const having = (rows: HisRow[], name: string) => () => rows.filter((row) => row[name] === read('q'));
     const [code, from, to] = [read('code'), read('from'), read('to')];
     const within = (rows: HisRow[], name: string) => () =>
-      rows.filter(({ [name]: time = '' }) => time >= from && time < to);
+      rows.filter(
+        ({ [name]: time = '', changed = '2000' }) => time >= from && time < to && changed >= read('since'),
+      );
     this.requests.push(code);
     const select = {
       findPatients: having(this.patients, 'phones'),
@@ -117,7 +121,10 @@ export class PolledHis {
       Object.entries(row)
         .map(([name, text]) => `<${name}>${text}</${name}>`)
         .join('');
-    const xml = `<r><code>0</code>${rows.map((row) => `<row>${write(row)}</row>`).join('')}</r>`;
+    const xml = `<r><code>0</code><total>${rows.length}</total>${rows
+      .slice(0, this.pageSize)
+      .map((row) => `<row>${write(row)}</row>`)
+      .join('')}</r>`;
     return { body: `<Envelope><Body><result><![CDATA[${xml}]]></result></Body></Envelope>` };
   }
 }
@@ -210,12 +217,17 @@ export class PolledSite {
     return cards.map((card) => card?.appointments[0]?.status ?? 'none').join(' ');
   }
 
-  async held(): Promise<string> {
-    return (await this.b.panel('reviews')).heldChanges!.map(({ count, kind }) => `${count} ${kind}`).join();
+  /** Like `statuses`, with the reason of a doubt, or `deleted`, in place of the status. */
+  async states(...indexes: readonly number[]): Promise<string> {
+    const cards = await Promise.all(indexes.map((index) => this.card(index)));
+    return cards
+      .map((card) => card?.appointments[0])
+      .map((one) => one?.doubt?.reason ?? (one?.isDeleted === true ? 'deleted' : (one?.status ?? 'none')))
+      .join(' ');
   }
 
-  async decide(decision: 'apply' | 'dismiss'): Promise<void> {
-    for (const group of (await this.b.panel('reviews')).heldChanges!)
-      await this.b.panel('decideHeldChanges', { ...group, decision });
+  async alarms(node = this.a): Promise<string> {
+    const { alarms } = await node.panel('status');
+    return alarms.map(({ code, detail }) => `${code} ${detail}`).join();
   }
 }

@@ -152,7 +152,6 @@ export const NOT_CARRIED_OUT: Readonly<Record<string, readonly ContractKey[]>> =
     'POST /api/follow-up/enrolments/:id/stop',
     'POST /api/follow-up/plans/:id/enrolling',
     'DELETE /api/his/files/:id',
-    'POST /api/his/held-changes',
     'POST /api/his/messages/:id/reveal',
     'DELETE /api/his/outbox/:id',
     'POST /api/his/outbox/:id/replay',

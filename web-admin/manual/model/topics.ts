@@ -117,7 +117,7 @@ const ALARMS: Readonly<Record<string, Guide>> = {
     'backlog-and-dead-letters',
     '积压与死信',
   ],
-  'business.hisMassChange': ['administrator/his-interfaces', 'mass-changes', '批量变动'],
+  'business.hisListIncomplete': ['administrator/his-interfaces', 'late-or-cut-off-lists', '列表延迟或不完整'],
   'business.hisReview business.hisMessagesRefused': [
     'administrator/his-interfaces',
     'review-list',

@@ -31,7 +31,7 @@ import { PatientReports, type ReportParts } from './reports/patient-reports.js';
 
 type Params<Name extends keyof SelfServiceContract> = ParamsOf<SelfServiceContract[Name]>;
 type Result<Name extends keyof SelfServiceContract> = ResultOf<SelfServiceContract[Name]>;
-type Prepared = AppointmentWrite | 'done' | 'refused';
+type Prepared = AppointmentWrite | 'done' | 'refused' | 'unavailable';
 type WriteRequest = Params<'cancelAppointment'>;
 
 export type SelfChange = Omit<ChangeRequest, 'channel'> & { readonly deadlineMs: number };
@@ -261,6 +261,13 @@ export class SelfService {
       deadline.less(STORE_RESERVE_MS),
     );
     const { items, asOfWallMs, isStale } = found;
+    // Naming it would say that it is booked, and leaving it out that it is not. An agent can find out.
+    if (
+      items.some(
+        ({ item }) => item.status === 'unconfirmed' && lastArrivalOf(item) >= this.#context.clock.wallMs(),
+      )
+    )
+      return UNAVAILABLE;
     const appointments = this.#upcomingOf(items)
       // A department or a doctor says what the patient is being treated for.
       .map((one) =>
@@ -307,6 +314,7 @@ export class SelfService {
       const appointments = await this.#parts.directory.latest.listItems(indexed, 'appointment');
       const appointment = appointments.find(({ ref }) => ref === request.ref)?.item;
       if (appointment?.status === (kind === 'cancel' ? 'cancelled' : 'confirmed')) return 'done';
+      if (appointment?.status === 'unconfirmed') return 'unavailable';
       if (appointment === undefined || !isOpen(appointment)) return 'refused';
       return { kind, patient: indexed.patient, appointment };
     });

@@ -24,6 +24,7 @@ import type { IndexKeys } from '../patient-index/index-keys.js';
 import type { IndexedItem, IndexedPatient } from '../patient-index/index-reader.js';
 import { referenced } from '../patient-index/patient-cards.js';
 import type { PatientDirectory } from '../patient-index/patient-directory.js';
+import { isPending } from '../patient-index/stored-status.js';
 import { isOpen, present } from '../connectors/records.js';
 import { describeChanges } from './contact-changes.js';
 import { registerPatient } from './register-patient.js';
@@ -162,7 +163,7 @@ export class AppointmentDesk {
     const patient = await this.#getPatient(patientRef);
     const { known, writes, isStale } = await this.#readAppointments(patient, new Deadline(clock, REFRESH_MS));
     const isAnswered = !isStale && links.findFor('appointments')?.adapter.listAppointments !== undefined;
-    const open = known.filter(({ item }) => isOpen(item) && lastArrivalOf(item) > clock.wallMs());
+    const open = known.filter(({ item }) => isPending(item) && lastArrivalOf(item) > clock.wallMs());
     const describe = ({ entry, write }: StoredWrite): OpenChange | [] => {
       const isLate = clock.wallMs() > entry.dueWallMs + DISMISS_AFTER_MS;
       const progress = {

@@ -11,6 +11,13 @@ export const visitTime = {
   queueNumber: Type.Optional(Type.String()),
 };
 
+export const doubt = Type.Optional(
+  Type.Object(
+    { reason: Type.Enum(['missing', 'unreadable', 'doubled', 'unknownStatus']), sinceWallMs: Type.Number() },
+    { description: 'The appointment is unconfirmed: it may be booked or cancelled.' },
+  ),
+);
+
 export const Visit = Type.Object({
   ref: Type.String(),
   ...visitTime,
@@ -23,6 +30,7 @@ export const Visit = Type.Object({
   isClinicCancelled: Type.Optional(
     Type.Boolean({ description: 'Staff have cancelled the session in Wardline.' }),
   ),
+  doubt,
 });
 export type Visit = Frozen<Static<typeof Visit>>;
 

@@ -23,6 +23,7 @@ import type { Connector } from '#cluster/outbound/connector.js';
 import type { Assignment, VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
 import type { PollName } from '#cluster/schema/his-catalogue.js';
 import type { Owner } from '../patient-index/decide-owner.js';
+import type { StoredStatus } from '../patient-index/stored-status.js';
 
 /**
  * - `refused`: the HIS understood the request and declined it. It had no effect, and the interface is healthy.
@@ -188,17 +189,22 @@ export interface PolledRow {
    * @returns Undefined for an unusable row, which is counted.
    */
   read(): readonly HisEvent[] | undefined;
-  /** Even an unusable row shows that the HIS still has the record with this ID. */
-  findId(): string | undefined;
+  /** Returns what is usable of an unusable row. An appointment that names its patient is unconfirmed. */
+  readDoubt(): { readonly id: string | undefined; readonly events: readonly HisEvent[] };
 }
 
 /** The end is exclusive. */
 export type Period = Omit<SlotQuery, 'departmentCode'>;
 
-/** Lists the records of all patients in a period. The HIS may round the period to whole days. */
-export type Poll = (period: Period, exchange: Exchange) => Promise<readonly PolledRow[]>;
+export interface PollQuery extends Period {
+  /** Asks only for the records that have changed since, if the request can say so. */
+  readonly sinceWallMs?: number;
+}
 
-/** `isPartial`: an entry was unusable, so the HIS may still have a record that the list lacks. */
+/** Lists the records of all patients in a period. The HIS may round the period to whole days. */
+export type Poll = (query: PollQuery, exchange: Exchange) => Promise<Listed<PolledRow>>;
+
+/** `isPartial`: an entry was unusable or the answer was cut off, so the HIS may still have a record that the list lacks. */
 export type Listed<Item> = readonly Item[] & { readonly isPartial?: true };
 
 /** An operation that the protocol or the configuration does not support is absent. Each rejects with `HisError`. */
@@ -213,7 +219,7 @@ export interface HisAdapter {
   findPatients?(number: string, exchange: Exchange): Promise<readonly StatedPatient[]>;
   findPatientsByIdNumber?(idNumber: string, exchange: Exchange): Promise<readonly StatedPatient[]>;
   findPatientsById?(patientId: string, exchange: Exchange): Promise<readonly StatedPatient[]>;
-  /** Returns all appointments from today on. A future one that the index has and a whole list lacks is removed. */
+  /** Returns all appointments from today on. A future one that the index has and the list lacks is unconfirmed. */
   listAppointments?(patient: Patient, exchange: Exchange): Promise<Listed<Appointment>>;
   listReports?(patient: Patient, exchange: Exchange): Promise<Listed<Report>>;
   /** For a HIS whose list lacks the single results. They are shown to the patient, and not indexed. */
@@ -227,7 +233,7 @@ export interface HisAdapter {
   readonly pollEncounters?: Poll;
   readonly pollReports?: Poll;
   /** Turns what `describe` has returned in a worker thread back into rows. */
-  restoreRows?(name: PollName, descriptions: readonly string[]): readonly PolledRow[];
+  restoreRows?(name: PollName, descriptions: Listed<string>): Listed<PolledRow>;
 
   /** A write resolves only when the HIS has confirmed that it took effect. An accept acknowledgement is not enough. */
   book?(patient: Patient, slot: Slot, exchange: WriteExchange): Promise<Appointment>;
@@ -296,7 +302,8 @@ export type HisEvent =
       readonly patientId: string;
       /** A cancellation may lack the time. */
       readonly appointment: Pick<Appointment, 'id'> &
-        Partial<Appointment> & { readonly bookedTime?: VisitTime };
+        Partial<Omit<Appointment, 'status'>> &
+        StoredStatus & { readonly bookedTime?: VisitTime };
       /** Only from an SIU message. `placerId` is SCH-1, and equals the appointment's ID if SCH-2 is empty. */
       readonly notice?: { readonly sender: string; readonly isNew: boolean; readonly placerId?: string };
     }
@@ -328,6 +335,8 @@ export interface InboundMessage {
 export interface RefusedMessage extends Pick<InboundMessage, 'type' | 'text'> {
   /** Must not quote patient data. */
   readonly problem: string;
+  /** Puts the appointments in doubt that the message may have changed. */
+  readonly doubt?: Pick<InboundMessage, 'events' | 'eventWallMs'> | undefined;
   /** Absent for a problem of the connection, which is only logged. */
   readonly review?: {
     readonly messageId: string;

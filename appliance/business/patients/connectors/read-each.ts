@@ -6,6 +6,13 @@ export function markPartial<Item>(items: readonly Item[], isPartial: boolean | u
   return isPartial === true ? Object.assign([...items], { isPartial }) : items;
 }
 
+export function mapListed<Item, Result>(items: Listed<Item>, map: (item: Item) => Result): Listed<Result> {
+  return markPartial(
+    items.map((item) => map(item)),
+    items.isPartial,
+  );
+}
+
 /** @throws The error, unless it concerns only one entry. */
 export function countUnusable(error: unknown, tally: Tally | undefined): Error {
   if (!(error instanceof EntryError || error instanceof Hl7Error || error instanceof IdentityError))

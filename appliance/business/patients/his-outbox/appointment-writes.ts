@@ -4,6 +4,7 @@ import type { Assigned } from '#cluster/contracts/desk.js';
 import type { Appointment, Slot } from '#cluster/contracts/patient.js';
 import { isDueBetween, visitTimeOf } from '#cluster/rules/appointments/model/visit-time.js';
 import type { IndexKeys } from '../patient-index/index-keys.js';
+import { isPending } from '../patient-index/stored-status.js';
 import { isOpen } from '../connectors/records.js';
 import type { AppointmentWrite, Values, Write } from './outbox-store.js';
 
@@ -49,7 +50,7 @@ export function isSameVisit(a: Slot, b: Slot): boolean {
 }
 
 export function listOpenIds(items: readonly { readonly item: Appointment }[]): readonly string[] {
-  return items.flatMap(({ item }) => (isOpen(item) ? item.id : []));
+  return items.flatMap(({ item }) => (isPending(item) ? item.id : []));
 }
 
 /** Whether the outcome of the write that holds a target is also that of the write that it has prevented. */

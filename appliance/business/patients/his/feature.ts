@@ -245,7 +245,7 @@ export class HisFeature implements Feature {
           this.#links,
           this.#backlog,
           this.parts.queue,
-          { doubtCount: this.#doubtCount, heldCount: this.#lists.heldCount },
+          { doubtCount: this.#doubtCount, incompleteLists: this.#lists.incompleteLists },
           clock.wallMs(),
         )
       : [];

@@ -30,7 +30,10 @@ export function decideAlarms(
   links: InterfaceLinks,
   backlog: Backlog,
   queue: MessageQueue,
-  { doubtCount, heldCount }: Readonly<Record<'doubtCount' | 'heldCount', number>>,
+  {
+    doubtCount,
+    incompleteLists,
+  }: { readonly doubtCount: number; readonly incompleteLists: readonly string[] },
   nowWallMs: number,
 ): BusinessStatus['alarms'] {
   const backlogs = [...backlog.byInterface];
@@ -56,7 +59,7 @@ export function decideAlarms(
     ['hisDeadLetters', backlogs.flatMap(([id, { dead }]) => (dead > 0 ? `${id}: ${String(dead)}` : []))],
     ['hisUnindexed', queue.overdue.map(([id, { count }]) => `${id}: ${String(count)}`)],
     ['hisReview', doubtCount > 0 ? [String(doubtCount)] : []],
-    ['hisMassChange', heldCount > 0 ? [String(heldCount)] : []],
+    ['hisListIncomplete', incompleteLists],
   ] as const;
   return causes.flatMap(([code, details]) =>
     details.length === 0 ? [] : { code, detail: details.join('; ') },

@@ -99,7 +99,10 @@ export class IndexIngest {
         planned.push({ submission, result, statements });
         bytes += statements.flat().reduce<number>((sum, part) => sum + String(part).length, 0);
       } catch (error) {
-        planned.push({ submission, result: 'failed', error, statements: [] });
+        // A file changes nothing before its approval, and another authority's IDs mean other people.
+        const isDoubt = error instanceof IdentityError && error.reason !== 'authority' && !submission.file;
+        const statements = isDoubt ? this.#parts.writer.planDoubt(submission, rows) : [];
+        planned.push({ submission, result: 'failed', error, statements });
         // The same transaction may put it on the review list, and store a repeat of it.
         if (submission.digest !== undefined) rows.set(`held ${submission.digest}`, {});
       }

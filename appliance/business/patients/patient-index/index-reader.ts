@@ -165,7 +165,7 @@ export class IndexReader {
         row,
         own: decryptFields(this.#dataKey, 'his_items.fields', row) as Booking,
       }))
-      .filter(({ own }) => (own as StoredStatus).status !== 'moved');
+      .filter(({ own }) => own.status !== 'moved');
     const all = opened.map(({ own }) => own);
     const onlyInFile = new Set(
       all.filter((one) => one.isOnlyInFile === true).map((one) => fullIdOf(one, all)),

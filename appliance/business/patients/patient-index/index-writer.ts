@@ -26,10 +26,11 @@ import {
   readReportHistory,
   type ItemFields,
 } from './index-rows.js';
-import { fullIdOf, isHeld, isInDoubt, isMove, type Booking } from './match-appointment.js';
+import { fullIdOf, isHeld, isInDoubt, isMove, listCandidates, type Booking } from './match-appointment.js';
 import { afterConfirmation, afterMessage, listChanges, type KeyOf } from './patient-numbers.js';
 import { historyOf, historyOfAnswer, joinHistories } from './report-history.js';
 import { continueRecord, patientOf, updatePatient, type PatientRecord } from './update-patient.js';
+import { decideStatus, unconfirmed, type StoredStatus } from './stored-status.js';
 import { anchorTime, settleTime } from './stored-time.js';
 
 export type ItemKind = 'appointment' | 'report' | 'medication';
@@ -127,8 +128,7 @@ const MERGE = `UPDATE his_patients SET merged_into = survivor.root, merged_wall_
   FROM (SELECT COALESCE(merged_into, ref) AS root, ? AS merged FROM his_patients WHERE ref = ?) AS survivor
   WHERE survivor.root <> survivor.merged AND ((ref = ? AND merged_wall_ms <= ?) OR merged_into = ?)`;
 const MISSING = `FROM his_items WHERE kind = ? AND day >= ? AND changed_wall_ms < ?
-  AND patient_ref IN (SELECT ref FROM his_patients WHERE ref = ? OR merged_into = ?)
-  AND ref NOT IN (SELECT value FROM json_each(?))`;
+  AND patient_ref IN (SELECT ref FROM his_patients WHERE ref = ? OR merged_into = ?)`;
 const REMOVE_FILE_TAGS = `UPDATE his_patients SET fields = json_remove(fields, '$.fileTag') WHERE ref IN (?, ?, ?)`;
 const NOTE_SYNCED = 'UPDATE his_patients SET synced = json_set(synced, ?, ?) WHERE ref = ?';
 
@@ -216,7 +216,9 @@ export class IndexWriter {
       this.#keys.patientRef(patientIdOf(event)),
       ...(event.kind === 'encounter' && event.source !== undefined ? [this.#encounterHolderRef(event)] : []),
       ...(event.kind === 'merge' && file ? [this.#keys.patientRef(event.mergedId)] : []),
-      ...(event.kind === 'report' || (file && event.kind !== 'patient' && event.kind !== 'merge')
+      ...(event.kind === 'report' ||
+      event.kind === 'appointment' ||
+      (file && event.kind !== 'patient' && event.kind !== 'merge')
         ? [this.itemRef(event)]
         : []),
       ...(event.kind === 'appointment' && event.notice !== undefined
@@ -261,28 +263,36 @@ export class IndexWriter {
     return this.plan({ events, isCurrent: true }, new Map());
   }
 
+  /** A change that waits in the review list may have cancelled or moved the appointments that it names. */
+  planDoubt(change: IndexChange, rows: Map<string, DraftRow>): readonly Statement[] {
+    const events = change.events.flatMap((event) =>
+      event.kind === 'appointment'
+        ? { ...event, appointment: { id: event.appointment.id, ...unconfirmed('unreadable') } }
+        : [],
+    );
+    return this.plan({ ...change, events }, rows);
+  }
+
   /**
-   * Plans what follows from a complete list of one kind. Future appointments and medication that it lacks are removed,
-   * unless they were written after the HIS was asked.
-   * @param spared `all` if the list is partial. `polled` leaves the appointments that a poll has seen to the poller.
+   * Plans what follows from a list of one kind.
+   * @param removed The refs of the items to remove, unless they are past or were written after the HIS was asked.
    */
   planListEnd(
     kind: ItemKind,
     patientRef: string,
-    events: readonly ItemEvent[],
     askedWallMs: number,
-    spared?: 'all' | 'polled',
+    removed: { readonly allBut: readonly string[] } | { readonly only: readonly string[] },
   ): readonly Statement[] {
-    const refs = JSON.stringify(events.map((event) => this.itemRef(event)));
     const fromDay = kind === 'appointment' ? Math.floor(askedWallMs / DAY_MS) : 0;
-    const values = [kind, fromDay, askedWallMs, patientRef, patientRef, refs];
-    const missing = spared === 'polled' ? `${MISSING} AND ref NOT IN (SELECT ref FROM his_polled)` : MISSING;
+    const [refs, test] = 'only' in removed ? [removed.only, 'IN'] : [removed.allBut, 'NOT IN'];
+    const values = [kind, fromDay, askedWallMs, patientRef, patientRef, JSON.stringify(refs)];
+    const missing = `${MISSING} AND ref ${test} (SELECT value FROM json_each(?))`;
     const remove: readonly Statement[] = [
       [`INSERT OR REPLACE INTO his_removals (ref, wall_ms) SELECT ref, ? ${missing}`, askedWallMs, ...values],
       [`DELETE ${missing}`, ...values],
     ];
     return [
-      ...(kind === 'report' || spared === 'all' ? [] : remove),
+      ...('only' in removed && refs.length === 0 ? [] : remove),
       [NOTE_SYNCED, `$.${kind}Owned`, askedWallMs, patientRef],
     ];
   }
@@ -292,6 +302,13 @@ export class IndexWriter {
   }
 
   #plan(event: HisEvent, draft: Draft): readonly Statement[] {
+    // A doubt without a time is only about what the index has, so it adds no patient and takes nothing from another.
+    if (
+      event.kind === 'appointment' &&
+      event.appointment.doubt &&
+      event.appointment.startWallMs === undefined
+    )
+      return this.#planBareDoubt(event, draft);
     if (!isKey(patientIdOf(event)) || (event.kind === 'merge' && !isKey(event.mergedId)))
       throw new IdentityError('ambiguous', 'the patient ID only stands for "none"');
     if (event.kind === 'patient') return this.#planPatient(event, draft);
@@ -313,6 +330,13 @@ export class IndexWriter {
     }
     if (event.kind === 'appointment' && event.notice !== undefined)
       return [...added, ...this.#planNotice(event, draft)];
+    if (event.kind === 'appointment') {
+      const row = draft.findRow(this.itemRef(event));
+      // Only a doubt or a missing status needs the stored one, which would be costly to decrypt for each row of a poll.
+      const { doubt, status } = event.appointment;
+      const own = row && (doubt !== undefined || status === undefined) ? this.#bookingOf(row) : undefined;
+      return [...added, ...this.#putAppointment(event, own, draft)];
+    }
     if (event.kind === 'encounter' && event.source !== undefined)
       return [...added, ...this.#planSnapshot(event, draft)];
     return [...added, this.#putItem(event, draft)];
@@ -399,13 +423,45 @@ export class IndexWriter {
     ];
   }
 
-  #planNotice(event: EventOf<'appointment'>, draft: Draft): readonly Statement[] {
-    const { patientId, notice } = event;
+  #bookingOf(row: DraftRow): Booking {
+    return decryptFields(this.#context.dataKey, 'his_items.fields', row) as Booking;
+  }
+
+  /** Returns the appointments of a patient that have been read or planned. */
+  #listBookings(patientId: string, draft: Draft): readonly Booking[] {
     const owner = `appointment ${this.#rootOf(patientId, draft)}`;
-    const stored = draft
+    return draft
       .listRows()
       .filter((row) => row.merged_into === owner)
-      .map((row) => decryptFields(this.#context.dataKey, 'his_items.fields', row) as Booking);
+      .map((row) => this.#bookingOf(row));
+  }
+
+  #putAppointment(
+    event: EventOf<'appointment'>,
+    own: Booking | undefined,
+    draft: Draft,
+  ): readonly Statement[] {
+    const status = decideStatus(event.appointment, own, draft.nowWallMs);
+    return status
+      ? [this.#putItem({ ...event, appointment: { ...event.appointment, ...status } }, draft)]
+      : [];
+  }
+
+  #planBareDoubt(event: EventOf<'appointment'>, draft: Draft): readonly Statement[] {
+    const { patientId, appointment, notice } = event;
+    const stated = { ...appointment, ...present({ placerId: notice?.placerId }) };
+    const row = draft.findRow(this.itemRef(event));
+    const candidates = notice
+      ? listCandidates(stated, this.#listBookings(patientId, draft), draft.eventWallMs, notice.isNew)
+      : [row ?? []].flat().map((one) => this.#bookingOf(one));
+    return candidates.flatMap((own) =>
+      this.#putAppointment({ ...event, appointment: { ...appointment, id: own.id } }, own, draft),
+    );
+  }
+
+  #planNotice(event: EventOf<'appointment'>, draft: Draft): readonly Statement[] {
+    const { patientId, notice } = event;
+    const stored = this.#listBookings(patientId, draft);
     const stated = { ...event.appointment, ...present({ placerId: notice?.placerId }) };
     if (notice?.isNew === false && isInDoubt(stated, stored, draft.eventWallMs))
       throw new UnmatchedError(
@@ -418,7 +474,7 @@ export class IndexWriter {
     const hasOwn = own !== undefined && (isHeld(own) || !isHeld(stated));
     const origin = own?.isOnlyInFile === true && own.id === stated.id && { isOnlyInFile: false };
     return [
-      this.#putItem({ ...event, appointment: { ...appointment, ...origin } }, draft),
+      ...this.#putAppointment({ ...event, appointment: { ...appointment, ...origin } }, own, draft),
       ...this.#planHolder(event, hasOwn || draft.verdict !== undefined, draft),
     ];
   }
@@ -429,9 +485,15 @@ export class IndexWriter {
     const { patientId, appointment, notice } = event;
     const [ref, owner] = [this.#holderRef(event), `holder ${this.#rootOf(patientId, draft)}`];
     const row = draft.findRow(ref);
-    const put = (): Statement => {
+    const put = (formerPatientIds?: readonly string[]): Statement => {
       const { id, status, startWallMs } = appointment;
-      const fields = encryptFields(dataKey, 'his_items.fields', { id, status, startWallMs, patientId });
+      const fields = encryptFields(dataKey, 'his_items.fields', {
+        id,
+        status,
+        startWallMs,
+        patientId,
+        formerPatientIds,
+      });
       const values = this.#revise(ref, fields, draft.eventWallMs, draft);
       draft.written.set(ref, { ...draft.findRow(ref), merged_into: owner });
       return [PUT_HOLDER, ref, this.#keys.patientRef(patientId), dayOf(startWallMs), ...values];
@@ -440,18 +502,23 @@ export class IndexWriter {
     const held = decryptFields(dataKey, 'his_items.fields', row) as Booking & { readonly patientId: string };
     const eventWallMs = Math.max(Number(row.event_wall_ms), draft.eventWallMs);
     const isLate = eventWallMs > draft.eventWallMs;
-    if (row.merged_into === owner || !isHeld(held)) return isLate ? [] : [put()];
+    if (row.merged_into === owner) return isLate ? [] : [put(held.formerPatientIds)];
+    if (!isHeld(held)) return isLate ? [] : [put()];
     if (mayShare) return [];
     if (!isMove(appointment, held, notice?.isNew === true)) return isLate ? [] : [put()];
-    const set = (id: string, status: Booking['status'] = 'booked'): Statement =>
+    const set = (id: string, status: StoredStatus): Statement =>
       this.#putItem(
-        { kind: 'appointment', patientId: id, appointment: { id: held.id, status } },
+        { kind: 'appointment', patientId: id, appointment: { id: held.id, ...status } },
         { ...draft, eventWallMs },
         id === patientId,
       );
-    return isLate
-      ? [set(patientId, 'cancelled')]
-      : [set(held.patientId, 'cancelled'), set(patientId, appointment.status), put()];
+    if (isLate) return [set(patientId, { status: 'moved', movedTo: held.patientId })];
+    const formerPatientIds = [...(held.formerPatientIds ?? []), held.patientId];
+    return [
+      set(held.patientId, { status: 'moved', movedTo: patientId }),
+      set(patientId, { status: appointment.status ?? 'booked', formerPatientIds }),
+      put(formerPatientIds),
+    ];
   }
 
   /** A merge into an unknown ID only renames the patient, and often states nothing but the two IDs. */
@@ -566,7 +633,8 @@ export class IndexWriter {
 
   #readItem({ kind }: ItemEvent, row: DraftRow): object {
     const fields = decryptFields(this.#context.dataKey, 'his_items.fields', row);
-    return kind === 'appointment' ? settleTime(fields) : fields;
+    // A file's approver sees a move as the change of both patients.
+    return kind === 'appointment' ? { ...settleTime(fields), formerPatientIds: undefined } : fields;
   }
 
   /** Enters a change of the details by which a patient is identified in that patient's access report. */

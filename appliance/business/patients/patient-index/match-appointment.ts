@@ -1,12 +1,14 @@
 /** Decides which appointment an SIU message is about, and whose it is. Pure. */
 import type { Appointment } from '#cluster/contracts/patient.js';
 import { UnmatchedError } from '../connectors/his-adapter.js';
-import { isOpen } from '../connectors/records.js';
+import { isPending, type StoredStatus } from './stored-status.js';
 
 /** `placerId` is SCH-1. */
-export type Booking = Pick<Appointment, 'id'> & Partial<Appointment> & { readonly placerId?: string };
+export type Booking = Pick<Appointment, 'id'> &
+  Partial<Omit<Appointment, 'status'>> &
+  StoredStatus & { readonly placerId?: string };
 
-export const isHeld = ({ status = 'booked' }: Booking): boolean => isOpen({ status });
+export const isHeld = (booking: Booking): boolean => isPending(booking);
 const hasOnlyPlacerId = ({ id, placerId }: Booking): boolean => id === placerId;
 
 function findByPlacerId(own: Booking, all: readonly Booking[]): readonly string[] {
@@ -27,13 +29,29 @@ export function isInDoubt(stated: Booking, stored: readonly Booking[], wallMs: n
   if (length > 0) return length > 1;
   const same = stored.find(({ id }) => id === stated.id);
   if (same !== undefined) return hasOnlyPlacerId(stated) && (same.placerId ?? same.id) !== same.id;
+  return listIncomparable(stated, stored, wallMs).length > 0;
+}
+
+function listIncomparable(stated: Booking, stored: readonly Booking[], wallMs: number): readonly Booking[] {
   return stored
     .filter((one) => isHeld(one) && (one.startWallMs ?? 0) > wallMs)
-    .some((one) =>
+    .filter((one) =>
       one.placerId === undefined
         ? hasOnlyPlacerId(stated)
         : hasOnlyPlacerId(one) && stated.placerId === undefined,
     );
+}
+
+/** Returns every appointment that a message may be about. */
+export function listCandidates(
+  stated: Booking,
+  stored: readonly Booking[],
+  wallMs: number,
+  isNew: boolean,
+): readonly Booking[] {
+  const ids = [stated.id, ...findByPlacerId(stated, stored)];
+  const named = stored.filter(({ id }) => ids.includes(id));
+  return named.length > 0 || isNew ? named : listIncomparable(stated, stored, wallMs);
 }
 
 /**

@@ -19,6 +19,7 @@ import {
   type StatedPatient,
 } from '../connectors/his-adapter.js';
 import { markPartial } from '../connectors/read-each.js';
+import { present } from '../connectors/records.js';
 import type { InterfaceLink } from '../connectors/interfaces/interface-link.js';
 import type { InterfaceLinks } from '../connectors/interfaces/interface-links.js';
 import type { MessageQueue } from './queue/message-queue.js';
@@ -28,6 +29,7 @@ import type { IndexIngest } from './index-ingest.js';
 import type { IndexKeys } from './index-keys.js';
 import { IndexReader, type IndexedItem, type IndexedPatient } from './index-reader.js';
 import type { IndexWriter, ItemKind } from './index-writer.js';
+import { compareOwnList, isPending } from './stored-status.js';
 
 export interface FoundPatients {
   readonly patients: readonly IndexedPatient[];
@@ -66,6 +68,7 @@ const POLLS: Readonly<Partial<Record<OperationName, OperationName>>> = {
 
 /** Bounds one transaction, whatever the HIS returns. */
 const RESULTS_MAX = 200;
+const POLLED = "SELECT ref FROM his_polled WHERE ref IN (SELECT value FROM json_each(?)) AND digest <> ''";
 
 /** @param isOnlySource No feed knows more than the answer, so a doctor or a room that it lacks has been removed. */
 function findList(adapter: HisAdapter, kind: ItemKind, isOnlySource: boolean): List | undefined {
@@ -229,17 +232,20 @@ export class PatientDirectory {
       (await this.#refresh(deadline, async () => {
         const events = await link.query((exchange) => list(indexed.patient, exchange));
         answer = events;
-        const whenWhole = this.#feedsOf('pollAppointments').length > 0 ? 'polled' : undefined;
-        const statements = writer.planListEnd(
-          kind,
-          indexed.ref,
-          events,
-          askedWallMs,
-          events.isPartial === true ? 'all' : whenWhole,
-        );
+        const { doubts, removed } =
+          kind === 'appointment'
+            ? await this.#compareAppointments(indexed, link, events, askedWallMs)
+            : {
+                doubts: [],
+                removed:
+                  kind === 'report' || events.isPartial
+                    ? { only: [] }
+                    : { allBut: events.map((one) => writer.itemRef(one)) },
+              };
+        const statements = writer.planListEnd(kind, indexed.ref, askedWallMs, removed);
         await ingest.submit({
           interfaceId: link.config.id,
-          events,
+          events: [...events, ...doubts],
           isCurrent: true,
           askedWallMs,
           statements,
@@ -272,6 +278,50 @@ export class PatientDirectory {
     const { isDeceased, deathDate, ...rest } = stated;
     const patient = this.hasFeed && isDeceased === false ? rest : stated;
     return { kind: 'patient', patient, corrects: this.hasFeed ? 'none' : 'one' };
+  }
+
+  /** An appointment that the patient's own list lacks is in doubt. It is removed only if it may be another patient's. */
+  async #compareAppointments(
+    indexed: IndexedPatient,
+    link: InterfaceLink,
+    events: Listed<ItemEvent>,
+    askedWallMs: number,
+  ): Promise<{
+    readonly doubts: readonly ItemEvent[];
+    readonly removed: { readonly only: readonly string[] };
+  }> {
+    const listed = events.flatMap((event) => (event.kind === 'appointment' ? event.appointment : []));
+    const stored = await this.latest.listItems(indexed, 'appointment');
+    const lacking = stored.filter(
+      ({ item, changedWallMs }) => changedWallMs < askedWallMs && !listed.some(({ id }) => id === item.id),
+    );
+    const { appointment, appointmentOwned } = indexed.syncedWallMs;
+    const assumed = lacking.filter(
+      (one) => link.config.kind !== 'fhir' && isAssumed(one, appointment, appointmentOwned),
+    );
+    const coming = lacking.filter(
+      (one) => !assumed.includes(one) && isPending(one.item) && one.item.startWallMs > askedWallMs,
+    );
+    // The poller would not notice that a row which it still sees has been put in doubt here.
+    const polled =
+      coming.length > 0 && this.#feedsOf('pollAppointments').length > 0
+        ? await this.#context.store.read([POLLED, JSON.stringify(coming.map(({ ref }) => ref))])
+        : [];
+    const expected = coming.flatMap(({ ref, item }) => (polled.some((one) => one.ref === ref) ? [] : item));
+    const isPartial = events.isPartial === true;
+    const cancelsByDeleting = link.findOperation('listAppointments')?.cancelsByDeleting === true;
+    const doubts = [...compareOwnList(listed, expected, { isPartial, cancelsByDeleting })].map(
+      ([id, status]): ItemEvent => {
+        // With its time, it also reaches an appointment of a merged record.
+        const { startWallMs } = [...listed, ...expected].findLast((one) => one.id === id) ?? {};
+        return {
+          kind: 'appointment',
+          patientId: indexed.patient.id,
+          appointment: { id, ...present({ startWallMs }), ...status },
+        };
+      },
+    );
+    return { doubts, removed: { only: isPartial ? [] : assumed.map(({ ref }) => ref) } };
   }
 
   /** @returns The patient's ref, or nothing if the answer went to the review list. */

@@ -20,7 +20,7 @@ interface StoredTime extends Partial<Appointment> {
 
 /** Returns the fields that are stored in addition to the appointment's own. */
 export function anchorTime(
-  { startWallMs, isPeriod, queueNumber, doctor, doctorGrade, feeYuan }: Partial<Appointment>,
+  { startWallMs, isPeriod, queueNumber, doctor, doctorGrade, feeYuan }: Partial<Omit<Appointment, 'status'>>,
   assignment: Assignment | undefined,
 ): StoredTime {
   return present({

@@ -76,6 +76,7 @@ async function viewOf(
   const appointments = schedule.appointments.map((one) => ({
     ...visitOf(one, showsDetails),
     ...(one.isClinicCancelled === true && { isClinicCancelled: true }),
+    ...(one.doubt && { doubt: one.doubt }),
   }));
   const { ref, name, age } = summaryOf(card, dayOf(clock.wallMs(), settings.zone));
   return {

@@ -12,7 +12,6 @@ const SITE_WIDE: readonly string[] = [
   'codeGuessingSite',
   'hisBacklog',
   'hisDeadLetters',
-  'hisMassChange',
   'hisReview',
   'hisUnindexed',
   'phoneCodeBudget',

@@ -567,8 +567,8 @@ export const messages = {
   'outboxState.unknown': { en: 'Dead letter: outcome unknown', zh: '死信：结果未知' },
 
   'polling.help': {
-    en: 'Wardline repeats this query for each day, from its midnight to the next. Return one record for each ID, including the cancelled ones.',
-    zh: '系统按天重复执行此查询，时段为当日零点至次日零点。每个 ID 只返回一条记录，已取消的记录也应返回。',
+    en: 'Wardline repeats this query for each day, from its midnight to the next. Return one record for each ID, including the cancelled ones. If the records have a time of change, compare it with the placeholder “since”.',
+    zh: '系统按天重复执行此查询，时段为当日零点至次日零点。每个 ID 只返回一条记录，已取消的记录也应返回。如记录带有修改时间，可将其与占位符 since 比较。',
   },
   'polling.interval': { en: 'Polling interval in seconds (optional)', zh: '轮询间隔（秒，可选）' },
   'polling.slotsHelp': {
@@ -585,46 +585,28 @@ export const messages = {
     en: 'Also reads, once, the patients who were last changed in these days. Without it, broadcasts miss most patients.',
     zh: '一次性补读这些天内变更过的患者。不填写时，区域通知无法覆盖大多数患者。',
   },
-  'massChanges.title': {
-    en: 'A mass change in the HIS waits for a decision',
-    zh: 'HIS 数据批量变动，等待确认',
+  'interfaceField.operations.totalPath': { en: 'Path of the total (optional)', zh: '总条数的路径（可选）' },
+  'interfaceHelp.operations.totalPath': {
+    en: 'Where the answer says how many records match. Without it, Wardline cannot tell that an answer is only the first page.',
+    zh: '应答中表示符合条件的记录总数的位置。不填写时，系统无法发现应答只是第一页。',
   },
-  'massChanges.help': {
-    en: 'Check these days in the HIS. Until you accept, the records stay as they were and their reminders are still sent. If the HIS returns to its earlier data, the entry disappears.',
-    zh: '请在 HIS 中核对这些日期。接受之前，记录保持原样，提醒照常发送。若 HIS 恢复为原有数据，条目会自动消失。',
+  'interfaceField.operations.cancelsByDeleting': {
+    en: 'The HIS cancels by deleting rows',
+    zh: 'HIS 以删除记录的方式取消',
   },
-  'massChanges.day': { en: 'Day', zh: '日期' },
-  'massChanges.records': { en: 'Records', zh: '记录' },
-  'massChanges.kind': { en: 'In the HIS', zh: 'HIS 中的情况' },
-  'massChanges.found': { en: 'Found', zh: '发现时间' },
-  'massChanges.apply': { en: 'Accept the change', zh: '接受变动' },
-  'massChanges.dismiss': { en: 'Ignore the change', zh: '忽略变动' },
-  'massChanges.applySure': {
-    en: 'Update {count} records at the next poll? Those no longer listed are cancelled, and patients may be told.',
-    zh: '在下次轮询时更新 {count} 条记录？已查不到的记录将按取消处理，并可能通知患者。',
+  'interfaceHelp.operations.cancelsByDeleting': {
+    en: 'A record that leaves this list then counts as cancelled, and a person releases the notice to the patient. Otherwise a missing appointment is unconfirmed, and a missing discharge stays.',
+    zh: '开启后，从此列表中消失的记录按取消处理，给患者的通知须经人工放行。否则，缺失的预约显示为“待核实”，缺失的出院记录保持不变。',
   },
-  'massChanges.dismissSure': {
-    en: 'Keep {count} records as they were, until the HIS changes them again?',
-    zh: '保持这 {count} 条记录不变，直至 HIS 再次修改？',
+  'alarm.business.hisListIncomplete': {
+    en: 'A polled list of the HIS is late or cut off',
+    zh: 'HIS 轮询列表延迟或不完整',
   },
-  'massChangeOf.pollPatients': { en: 'Patients: {count}', zh: '患者：{count}' },
-  'massChangeOf.pollAppointments': { en: 'Appointments: {count}', zh: '预约：{count}' },
-  'massChangeOf.pollEncounters': { en: 'Discharges and visits: {count}', zh: '出院和就诊：{count}' },
-  'massChangeOf.pollReports': { en: 'Reports: {count}', zh: '报告：{count}' },
-  'massChangeKind.missing': { en: 'No longer listed', zh: '已查不到' },
-  'massChangeKind.cancelled': { en: 'Cancelled or closed', zh: '已取消或已结束' },
-  'massChangeKind.changed': {
-    en: 'Time, place, doctor or patient details changed',
-    zh: '时间、地点、医生或患者资料有变',
+  'alarm.business.hisListIncomplete.next': {
+    en: 'See the interface under “HIS interfaces”. For a late list, speed up its query. For one that is cut off, raise the page size, or put hours and minutes into the request.',
+    zh: '请在“接入管理 → HIS 接口”页面查看该接口。列表延迟时，请优化查询；列表不完整时，请加大每页条数，或在请求中带上时和分。',
   },
-  'alarm.business.hisMassChange': {
-    en: 'Records have changed or vanished in the HIS in unusual numbers, and are not updated yet',
-    zh: 'HIS 中的记录出现异常的批量变动或缺失，尚未更新',
-  },
-  'alarm.business.hisMassChange.next': {
-    en: 'Check the HIS, then accept or ignore the change under “HIS interfaces”. Patients have not been told.',
-    zh: '请核对 HIS，然后在“接入管理 → HIS 接口”页面接受或忽略变动。尚未通知患者。',
-  },
+  // The audit log may have these entries of release 1.3.
   'audit.hisMassChangeAccepted': { en: 'Accepted a mass change in the HIS', zh: '接受 HIS 批量变动' },
   'audit.hisMassChangeIgnored': { en: 'Ignored a mass change in the HIS', zh: '忽略 HIS 批量变动' },
   'auditDetail.heldRecords': { en: 'Records: {value}', zh: '记录数：{value}' },

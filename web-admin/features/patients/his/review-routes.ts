@@ -1,13 +1,10 @@
 /** Routes for the review list. Only a role that may read a message can say which patient it is about. */
 import Type from 'typebox';
 import { frozen, strict, text } from '#appliance/business/base/schemas.js';
-import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { admit } from '#appliance/business/patients/access/index.js';
 import { hisHints } from '#appliance/business/patients/his/model/hints.js';
 import { badField } from '#cluster/base/request-errors.js';
-import { requestHints } from '#cluster/base/request-hints.js';
 import { plainText } from '#cluster/base/written-text.js';
-import { HOLD_KINDS, POLL_NAMES } from '#cluster/schema/his-catalogue.js';
 import { IdParams } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
 import type { Parts } from './feature.js';
@@ -62,15 +59,6 @@ const Count = Type.Object({
   lastWallMs: Type.Number(),
 });
 
-const listed = { description: requestHints.listedValue.en };
-const heldChanges = {
-  feed: Type.Enum([...POLL_NAMES], listed),
-  kind: Type.Enum([...HOLD_KINDS], listed),
-  day: text(10, listed.description),
-  count: Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER, ...listed }),
-  wallMs: Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER, ...listed }),
-};
-
 const maybe = Type.Optional(Type.String());
 const Identity = Type.Optional(
   Type.Object({
@@ -98,31 +86,15 @@ export const reviewRoutes = {
     handle: async ({ commands }) => (await commands.ask('business', 'inputCounts')).counts,
   }),
   'GET /api/his/reviews': route({
-    summary:
-      'List up to 200 messages that were put on no card, and the held mass changes, without patient data',
+    summary: 'List up to 200 messages that were put on no card, without patient data',
     access: INTERFACE_VIEWERS,
     response: frozen(
       Type.Object({
         entries: Type.Array(Entry),
         count: Type.Integer(),
-        heldChanges: Type.Optional(Type.Array(Type.Object(heldChanges))),
       }),
     ),
     handle: ({ commands }) => commands.ask('business', 'reviews'),
-  }),
-  'POST /api/his/held-changes': route({
-    summary: 'Accept or ignore one listed group of the mass changes that a poll has found; audited',
-    access: OPERATOR_ROLES,
-    body: Type.Object({ ...heldChanges, decision: Type.Enum(['apply', 'dismiss'], listed) }, strict),
-    async handle({ commands, body, audit }) {
-      await commands.ask('business', 'decideHeldChanges', body);
-      const { feed, kind, day, count, decision } = body;
-      audit(
-        decision === 'apply' ? 'hisMassChangeAccepted' : 'hisMassChangeIgnored',
-        `${feed} ${kind} ${day}`,
-        { heldRecords: String(count) },
-      );
-    },
   }),
   'POST /api/his/reviews/:id/reveal': route({
     summary: 'Open a held message and the patient that it contradicts; audited with the reason',

@@ -84,6 +84,18 @@ export const messages = {
   'appointmentStatus.confirmed': { en: 'Confirmed', zh: '已确认' },
   'appointmentStatus.cancelled': { en: 'Cancelled', zh: '已取消' },
   'appointmentStatus.noShow': { en: 'No-show', zh: '爽约' },
+  'appointmentStatus.unconfirmed': { en: 'Unconfirmed', zh: '待核实' },
+  'appointmentDoubt.text': {
+    en: 'Since {time}, {reason}. Check it in the HIS before you answer the patient.',
+    zh: '自 {time} 起，{reason}。请先在 HIS 中核实，再答复患者。',
+  },
+  'appointmentDoubt.missing': { en: 'the HIS has not listed it', zh: 'HIS 中查不到此预约' },
+  'appointmentDoubt.unreadable': { en: 'its record cannot be used', zh: '此预约的记录无法使用' },
+  'appointmentDoubt.doubled': {
+    en: 'the HIS has two different records of it',
+    zh: 'HIS 中有两条不一致的记录',
+  },
+  'appointmentDoubt.unknownStatus': { en: 'it has an unknown status code', zh: '此预约的状态码无法识别' },
   'appointmentStatus.fulfilled': { en: 'Attended', zh: '已就诊' },
   'reportStatus.pending': { en: 'Not ready', zh: '未出' },
   'reportStatus.preliminary': { en: 'Preliminary', zh: '初步报告' },

@@ -32,12 +32,13 @@ import { findNoteGrant, findRecordGrant, grantRoutes } from './standing-grants.j
 function cardViewOf(card: PatientCard, patient: PatientSummary, access: CardView['access']): CardView {
   return {
     patient,
-    appointments: card.appointments.map(({ ref, department, doctor = '', status, ...time }) => ({
+    appointments: card.appointments.map(({ ref, department, doctor = '', status, doubt, ...time }) => ({
       ref,
       ...visitTimeOf(time),
       department: department?.name ?? '',
       doctor,
       status,
+      ...(doubt && { doubt }),
     })),
     reports: card.reports,
     asOfWallMs: card.asOfWallMs,

@@ -1,7 +1,7 @@
 /** Shared schemas for the screen pop. */
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
-import { visitTime } from '#appliance/business/patients/appointments/schemas.js';
+import { doubt, visitTime } from '#appliance/business/patients/appointments/schemas.js';
 import { RiskWarning } from '#appliance/business/patients/screen-pop/schemas.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { callParams } from '../../telephony/calls/schemas.js';
@@ -51,7 +51,10 @@ const CardView = Type.Object({
       ...visitTime,
       department: Type.String(),
       doctor: Type.String(),
-      status: Type.String({ description: 'requested, booked, confirmed, cancelled, noShow or fulfilled' }),
+      status: Type.String({
+        description: 'requested, booked, confirmed, cancelled, noShow, fulfilled or unconfirmed',
+      }),
+      doubt,
     }),
   ),
   reports: Type.Array(Type.Object(report)),

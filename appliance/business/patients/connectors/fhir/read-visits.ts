@@ -1,6 +1,7 @@
 /** Converts a FHIR Slot or Appointment. Its doctor, place and department may each be in a resource that it refers to. */
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { Appointment, HisDepartment, Slot } from '#cluster/contracts/patient.js';
+import { unconfirmed } from '../../patient-index/stored-status.js';
 import { decideDoctor, isDeclaredDoctor, type Person } from '../../his/doctor.js';
 import { EntryError } from '../his-adapter.js';
 import { present, shorten } from '../records.js';
@@ -216,8 +217,10 @@ export async function readAppointment(
   answer: Answer,
 ): Promise<Appointment | undefined> {
   const { participant, serviceCategory = [] } = resource;
-  if (!APPOINTMENT_STATUSES.has(resource.status)) throw new EntryError('Appointment.status', 'is unknown');
-  const status = APPOINTMENT_STATUSES.get(resource.status);
+  const status = APPOINTMENT_STATUSES.has(resource.status)
+    ? APPOINTMENT_STATUSES.get(resource.status)
+    : 'unconfirmed';
+  if (status === 'unconfirmed') answer.tally?.('field', 'Appointment.status');
   if (status === undefined || (status === 'cancelled' && resource.start === undefined)) return undefined;
   const others = participant.filter((one) => !isPatient(one));
   const attending = others.filter(
@@ -240,5 +243,6 @@ export async function readAppointment(
   return {
     ...readVisit(resource, details, answer),
     status: status === 'booked' && isAccepted ? 'confirmed' : status,
+    ...(status === 'unconfirmed' && unconfirmed('unknownStatus')),
   };
 }

@@ -19,11 +19,12 @@ import {
   type WriteExchange,
 } from '../his-adapter.js';
 import type { Owner } from '../../patient-index/decide-owner.js';
+import { unconfirmed } from '../../patient-index/stored-status.js';
 import { readEach } from '../read-each.js';
 import { checkWritten, tieAnswers } from '../tie-answers.js';
 import { readPatient } from './read-patient.js';
 import type { Dialect } from './read-records.js';
-import { findAppointmentStatus, readSlot } from './read-schedule.js';
+import { findAppointmentStatus, hasUnknownStatus, readSlot } from './read-schedule.js';
 import { receiveFrame } from './receiver.js';
 import {
   buildCallNote,
@@ -79,12 +80,16 @@ function readOwners(message: Message, dialect: Dialect): readonly Owner[] {
 }
 
 function readAppointments(response: Message, dialect: Dialect): Listed<Claimed<Appointment>> {
-  // The index removes the appointments that the result lacks.
+  // The index puts the appointments in doubt that the result lacks.
   if (response.find('DSC') !== undefined)
     throw new HisError('unknown', 'the list of appointments is incomplete');
   const read = (group: Message): Claimed<Appointment> => {
-    const status = findAppointmentStatus(group.get('SCH')) ?? 'booked';
-    const item = status === 'requested' ? undefined : { ...readSlot(group, dialect), status };
+    const sch = group.get('SCH');
+    const state = hasUnknownStatus(sch)
+      ? unconfirmed('unknownStatus')
+      : { status: findAppointmentStatus(sch) ?? 'booked' };
+    const item = state.status === 'requested' ? undefined : { ...readSlot(group, dialect), ...state };
+    if (state.status === 'unconfirmed') dialect.tally?.('field', 'SCH-25');
     return { item, owners: readOwners(group, dialect) };
   };
   return readEach(getRecords(response, 'SCH'), read, dialect.tally);

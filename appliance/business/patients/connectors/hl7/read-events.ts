@@ -2,6 +2,7 @@
 import { VERSION_PATTERN } from '../../../base/hl7/acknowledgement.js';
 import type { Envelope } from '../../../base/hl7/charset.js';
 import { Hl7Error, type Message, type Segment } from '../../../base/hl7/message.js';
+import { unconfirmed } from '../../patient-index/stored-status.js';
 import type { HisEvent } from '../his-adapter.js';
 import { isSameAuthority } from '../../patient-index/decide-identity.js';
 import { isOpen, present, shorten } from '../records.js';
@@ -9,7 +10,13 @@ import { findEncounter } from './read-encounter.js';
 import { readName, readPatient, readPatientId } from './read-patient.js';
 import { readMedication, type Dialect } from './read-records.js';
 import { readConfidentiality, readReport } from './read-report.js';
-import { findAppointmentStatus, readSchedule, readSlot } from './read-schedule.js';
+import {
+  findAppointmentStatus,
+  hasUnknownStatus,
+  readAppointmentId,
+  readSchedule,
+  readSlot,
+} from './read-schedule.js';
 
 type Reader = (message: Message, dialect: Dialect, wallMs: number) => HisEvent[];
 
@@ -229,4 +236,28 @@ export function readEvents(
 
 export function messageIdOf({ head }: Envelope): string {
   return [3, 4, 10].map((field) => head?.header.get(field)).join('|');
+}
+
+/** An SIU message that is refused may have cancelled or moved the appointment that it names. */
+export function readDoubt(
+  message: Message,
+  dialect: Dialect,
+  nowWallMs: number,
+): ReturnType<typeof readEvents> | undefined {
+  if (!message.type.startsWith('SIU')) return undefined;
+  try {
+    const sch = getOnly(message, 'SCH');
+    const patientId = readPatient(getOnly(message, 'PID'), dialect).id;
+    const appointment = {
+      id: readAppointmentId(sch),
+      ...unconfirmed(hasUnknownStatus(sch) ? 'unknownStatus' : 'unreadable'),
+    };
+    return {
+      events: [{ kind: 'appointment', patientId, appointment, notice: readNotice(message) }],
+      eventWallMs: readEventTime(message, dialect, nowWallMs),
+    };
+  } catch (error) {
+    if (error instanceof Hl7Error) return undefined;
+    throw error;
+  }
 }

@@ -217,7 +217,7 @@ function findResourceStart({ kept }: Resources, dialect: Dialect): number | unde
 export function readSchedule(group: Message, dialect: Dialect): Pick<Slot, 'id'> & Partial<Slot> {
   const [sch, tq1, resources] = [group.get('SCH'), group.find('TQ1'), sortResources(group)];
   return {
-    id: getId('SCH-2', sch.get(2), sch.get(1), sch.get(5)),
+    id: readAppointmentId(sch),
     ...present({
       startWallMs:
         findTimeOfDay(dialect, [tq1, 7], [sch, 11, 4]) ??
@@ -238,10 +238,13 @@ export function readSlot(group: Message, dialect: Dialect): Slot {
 }
 
 /** @returns `requested` for an appointment that the HIS has not granted yet. Undefined if SCH-25 is empty. */
+export const hasUnknownStatus = (sch: Segment): boolean =>
+  sch.get(25) !== '' && statusOf(sch.get(25)) === undefined;
+
 export function findAppointmentStatus(sch: Segment): Appointment['status'] | undefined {
-  const code = sch.get(25).toUpperCase();
-  const status = APPOINTMENT_STATUSES.get(code);
-  if (code !== '' && status === undefined)
+  if (hasUnknownStatus(sch))
     throw new Hl7Error(103, 'SCH-25', 'unknown status; use a value of HL7 table 0278, such as Booked');
-  return status;
+  return statusOf(sch.get(25));
 }
+
+export const readAppointmentId = (sch: Segment): string => getId('SCH-2', sch.get(2), sch.get(1), sch.get(5));

@@ -15,7 +15,13 @@ import {
 import { Hl7Error } from '../../../base/hl7/message.js';
 import { FRAME_BYTES_MAX, type Frame } from '../../../base/hl7/mllp-frames.js';
 import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
-import { IdentityError, TooLargeError, type AdapterContext, type InboundSink } from '../his-adapter.js';
+import {
+  IdentityError,
+  TooLargeError,
+  type AdapterContext,
+  type InboundSink,
+  type RefusedMessage,
+} from '../his-adapter.js';
 import { readInWorker } from '../worker/threads.js';
 import { describeType, messageIdOf, type readEvents } from './read-events.js';
 import type { FrameInput } from './read-frame.js';
@@ -42,7 +48,7 @@ async function read(
   lane: object,
   input: FrameInput,
   context: Pick<AdapterContext, 'timeZone' | 'tally'>,
-): Promise<ReturnType<typeof readEvents> | Refusal> {
+): Promise<ReturnType<typeof readEvents> | (Refusal & Pick<RefusedMessage, 'doubt'>)> {
   try {
     // A view would take its whole buffer along.
     const result = await readInWorker(
@@ -52,7 +58,8 @@ async function read(
       context,
     );
     if ('events' in result) return result;
-    return { kind: result.kind, error: new Hl7Error(result.condition, result.location, result.problem) };
+    const { kind, condition, location, problem, doubt } = result;
+    return { kind, error: new Hl7Error(condition, location, problem), doubt };
   } catch (error) {
     if (!(error instanceof TooLargeError)) throw error;
     return { kind: 'content', error: new Hl7Error(102, '', error.message.replace('response', 'message')) };
@@ -81,17 +88,17 @@ async function store(
   const refuse = (
     kind: Refusal['kind'],
     cause: Hl7Error | IdentityError,
-    reason?: ReviewReason,
+    { reason, doubt }: Pick<RefusedMessage, 'doubt'> & { readonly reason?: ReviewReason } = {},
   ): Promise<Refusal> => {
-    const { error, ...doubt } = describeRefusal(cause);
+    const { error, ...described } = describeRefusal(cause);
     const review = {
-      ...doubt,
-      reason: reason ?? doubt.reason,
+      ...described,
+      reason: reason ?? described.reason,
       messageId,
       bytes: frame.defect === undefined ? frame.bytes : undefined,
     };
     return sink
-      .refuse({ type, text, problem: error.message, review })
+      .refuse({ type, text, problem: error.message, review, doubt })
       .then(() => ({ kind, error }), askAgain);
   };
   const take = async (): Promise<Refusal | undefined> => {
@@ -99,7 +106,7 @@ async function store(
     const { timestamps, tally, ...rest } = dialect;
     const input = { ...rest, bytes: frame.bytes, charset, wallMs: Math.floor(clock.wallMs()) };
     const result = await read(sink, input, { timeZone: timestamps.timeZone, ...(tally && { tally }) });
-    if ('error' in result) return refuse(result.kind, result.error);
+    if ('error' in result) return refuse(result.kind, result.error, { doubt: result.doubt });
     try {
       await sink.accept({ ...result, messageId, type, text, bytes: frame.bytes });
       return undefined;
@@ -109,7 +116,7 @@ async function store(
   };
   // Unlike `invalid`, this reason raises an alarm until the review, because the sender cannot correct Wardline's fault.
   // Condition 207 would ask for the message again, and so block the sender's queue.
-  const setAside = () => refuse('content', new Hl7Error(102, '', UNREADABLE), 'unapplied');
+  const setAside = () => refuse('content', new Hl7Error(102, '', UNREADABLE), { reason: 'unapplied' });
   return sink.attempts.handle(`hl7 ${digest}`, take, setAside);
 }
 

@@ -94,7 +94,18 @@ export class InterfaceLinks {
       adapter,
       attempts: this.#context.attempts,
       storeInbound: (message) => storeInbound(config.id, message),
-      hold: (message) => reviews.hold(config.id, message),
+      hold: async (message) => {
+        const { doubt, type, text, review } = message;
+        // It goes through the queue, where the booking that it is about may still be waiting.
+        if (doubt !== undefined)
+          await storeInbound(config.id, {
+            ...doubt,
+            messageId: `${review?.messageId ?? ''} doubt`,
+            type: `${type} unconfirmed`,
+            text,
+          });
+        await reviews.hold(config.id, message);
+      },
       logMessage: (entry) => {
         if (isServing()) messages.add(entry);
       },

@@ -5,7 +5,9 @@ import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint } from '#cluster/base/text-table.js';
 import { configHints } from '#cluster/schema/hints.js';
 import {
+  DELETING_LISTS,
   fieldsOf,
+  hasTotal,
   isList,
   OPERATIONS,
   operationsOf,
@@ -19,6 +21,7 @@ import type { InterfaceOfKind, MappedConfig, MappedOperation } from '#cluster/sc
 import type { Problem } from '#cluster/schema/problems.js';
 import { Timestamps } from '../../../base/hl7/timestamp.js';
 import { hisHints } from '../../his/model/hints.js';
+import { present } from '../records.js';
 import { parseJsonMessage } from './json.js';
 import { splitTranslation } from './mapped-record.js';
 import { findStatementProblem } from './sql/check-statement.js';
@@ -192,7 +195,7 @@ function checkCompleteness({ kind }: MappedConfig, at: string, operation: Mapped
 }
 
 function checkReading(config: MappedConfig, at: string, operation: MappedOperation): Problem[] {
-  const { name, itemsPath, fields, statuses, translations = {} } = operation;
+  const { name, itemsPath, totalPath, cancelsByDeleting, fields, statuses, translations = {} } = operation;
   const known = fieldsOf(name);
   const codeLists = Object.entries(statuses).map(([status, codes]) => [status, splitCodes(codes)] as const);
   return [
@@ -203,7 +206,12 @@ function checkReading(config: MappedConfig, at: string, operation: MappedOperati
       translations,
       Object.keys(known).filter((field) => known[field]?.codes !== undefined),
     ),
+    ...checkNames(at, present({ totalPath, cancelsByDeleting }), [
+      ...(hasTotal(config.kind, name) ? ['totalPath'] : []),
+      ...(DELETING_LISTS.includes(name) ? ['cancelsByDeleting'] : []),
+    ]),
     ...checkPath(config, `${at}.itemsPath`, itemsPath, 'items'),
+    ...checkPath(config, `${at}.totalPath`, totalPath),
     ...Object.entries(fields).flatMap(([field, expression]) =>
       CONSTANT.test(expression) ? [] : checkPath(config, `${at}.fields.${field}`, expression),
     ),

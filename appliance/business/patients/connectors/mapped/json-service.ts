@@ -9,7 +9,7 @@ import { HisError, type Exchange, type WriteExchange } from '../his-adapter.js';
 import { describeResponse, findHisJson, sendToHis } from '../his-request.js';
 import { hasList, parseJsonMessage } from './json.js';
 import { escapeJson, fillTemplate, type Values } from './template.js';
-import { HIDDEN, hide, readResult, unwrap, type Item, type Transport } from './transport.js';
+import { HIDDEN, hide, readResult, selectItems, unwrap, type Item, type Transport } from './transport.js';
 import { decodeBody } from './xml.js';
 
 /** Results are kept in the live state of the call. */
@@ -49,7 +49,7 @@ export function readJsonResponse(
   const response = unwrap(parseJsonMessage(text), payloadPath, parseJsonMessage);
   if (resultPath !== undefined) return readResult(response, config, operation);
   // An error under HTTP 200 must not pass for an empty list.
-  if (hasList(text, payloadPath ?? itemsPath)) return response.items(itemsPath);
+  if (hasList(text, payloadPath ?? itemsPath)) return selectItems(response, operation);
   throw new HisError('unknown', 'the response has nothing at the path of the records');
 }
 

@@ -9,17 +9,19 @@ import {
   type Exchange,
   type HisAdapter,
   type HisEvent,
+  type Listed,
   type Poll,
   type PolledRow,
   type ProtocolAdapter,
 } from '../his-adapter.js';
-import { readEach } from '../read-each.js';
+import { mapListed, markPartial, readEach } from '../read-each.js';
 import { checkWritten, tieAnswers } from '../tie-answers.js';
 import { JsonService } from './json-service.js';
 import { MappedRecord } from './mapped-record.js';
 import {
   readAppointment,
   readBooking,
+  readDoubt,
   readMedication,
   readPatient,
   readReport,
@@ -32,7 +34,10 @@ import type { Transport } from './transport.js';
 import { createXmlService } from './xml-service.js';
 
 type Config = InterfaceOfKind<'soap' | 'http' | 'sql'>;
-type Call = (name: OperationName, values: Values, exchange: Exchange) => Promise<readonly MappedRecord[]>;
+type Call = (name: OperationName, values: Values, exchange: Exchange) => Promise<Listed<MappedRecord>>;
+
+/** `{{since}}` in a full comparison. MySQL's TIMESTAMP begins on 1 January 1970 in UTC. */
+const EVER_WALL_MS = Date.UTC(1970, 0, 2);
 
 class MappedRow implements PolledRow {
   readonly #record: MappedRecord;
@@ -66,8 +71,8 @@ class MappedRow implements PolledRow {
     );
   }
 
-  findId(): string | undefined {
-    return this.#record.findWritten('id')?.find(Boolean);
+  readDoubt(): ReturnType<typeof readDoubt> {
+    return readDoubt(this.#record);
   }
 }
 
@@ -81,7 +86,7 @@ function restoreRow(description: string, operation: MappedOperation, context: Ad
     const item = { texts: (path: string) => values[paths.indexOf(path)] ?? undefined, paths: () => [] };
     return new MappedRow(new MappedRecord(item, operation, context));
   };
-  return { describe: () => description, read: () => open().read(), findId: () => open().findId() };
+  return { describe: () => description, read: () => open().read(), readDoubt: () => open().readDoubt() };
 }
 
 function patientValues({ id, name, idNumber }: Patient): Values {
@@ -111,12 +116,13 @@ function createOperations(
     <Item>(name: OperationName, read: (record: MappedRecord) => Item | undefined) =>
     async (patient: Patient, exchange: Exchange) => {
       const claim = (record: MappedRecord) => ({ item: read(record), owners: record.listOwners() });
-      return readEach(await call(name, patientValues(patient), exchange), claim, tally);
+      const records = await call(name, patientValues(patient), exchange);
+      return markPartial(readEach(records, claim, tally), records.isPartial);
     };
   const poll =
     (name: OperationName): Poll =>
-    async ({ fromWallMs: from, toWallMs: to }, exchange) =>
-      (await call(name, { from, to }, exchange)).map((record) => new MappedRow(record));
+    async ({ fromWallMs: from, toWallMs: to, sinceWallMs: since = EVER_WALL_MS }, exchange) =>
+      mapListed(await call(name, { from, to, since }, exchange), (record) => new MappedRow(record));
   const change =
     (name: 'confirm' | 'cancel') =>
     async (patient: Patient, appointment: Appointment, exchange: Exchange): Promise<void> => {
@@ -182,12 +188,14 @@ export function createMappedAdapter(config: Config, context: AdapterContext): Hi
     const operation = findOperation(name);
     if (operation === undefined) throw new HisError('notSent', `the operation ${name} is not mapped`);
     const items = await transport.call(operation, { ...values, now: context.clock.wallMs() }, exchange);
-    return items.map((item) => new MappedRecord(item, operation, context));
+    return mapListed(items, (item) => new MappedRecord(item, operation, context));
   }, context);
   return tieAnswers(config, context, {
     restoreRows: (name, descriptions) => {
       const operation = findOperation(name);
-      return operation === undefined ? [] : descriptions.map((one) => restoreRow(one, operation, context));
+      return operation === undefined
+        ? []
+        : mapListed(descriptions, (one) => restoreRow(one, operation, context));
     },
     ...(transport.test && { test: transport.test.bind(transport) }),
     ...(transport.request && { request: transport.request.bind(transport) }),

@@ -27,6 +27,9 @@ const TYPES: Readonly<Record<NonNullable<FieldKind['type']>, (text: string) => s
     },
   };
 
+/** One view may write an ID in full width or with invisible characters, and another as a decimal number. */
+const normaliseKey = (written: string): string => plainText(written).replace(/^(\d+)\.0+$/, '$1');
+
 /** Splits `1=男, 2=女` into its pairs. */
 export const splitTranslation = (translation: string): readonly (readonly string[])[] =>
   splitCodes(translation).map((pair) => pair.split(/[=＝]/).map((part) => part.trim()));
@@ -99,6 +102,11 @@ export class MappedRecord {
     return statuses.find(isMappedTo) ?? this.fail('status', `has the unmapped code${quoteCode(code)}`);
   }
 
+  /** Returns a reader of the same row that counts nothing. */
+  get uncounted(): MappedRecord {
+    return new MappedRecord(this.#item, this.operation, { timeZone: this.context.timeZone });
+  }
+
   /** Reads the fields to which the catalogue gives a type. */
   readPlain(): object {
     const entries = Object.entries(fieldsOf(this.operation.name)).flatMap(([name, { type }]) => {
@@ -142,6 +150,7 @@ export class MappedRecord {
 
   #read(field: FieldName): readonly string[] {
     const texts = this.findWritten(field) ?? this.fail(field, 'is missing, too long, or not text');
+    if (field === 'id' || field === 'patientId') return texts.map((text) => normaliseKey(text));
     const translation = this.operation.translations?.[field];
     if (translation === undefined) return texts;
     const pairs = splitTranslation(translation);

@@ -169,6 +169,7 @@ export class PushAdapter implements HisAdapter {
 
   #store(text: string, sink: InboundSink): Promise<Outcome> {
     let requestId = '';
+    let doubt: RefusedMessage['doubt'];
     const askAgain = (): Outcome => ({
       status: 503,
       requestId,
@@ -178,19 +179,20 @@ export class PushAdapter implements HisAdapter {
       status: Outcome['status'],
       type: string,
       problem: string,
-      doubt: Omit<NonNullable<RefusedMessage['review']>, 'messageId'>,
+      cause: Omit<NonNullable<RefusedMessage['review']>, 'messageId'>,
     ): Promise<Outcome> => {
       // With the ID of the part that was stored, a replay would count as its duplicate.
-      const review = { ...doubt, messageId: `${requestId} held`, bytes: Buffer.from(text) };
+      const review = { ...cause, messageId: `${requestId} held`, bytes: Buffer.from(text) };
       return sink
-        .refuse({ type, text, problem, review })
+        .refuse({ type, text, problem, review, doubt })
         .then(() => ({ status, requestId, problem }), askAgain);
     };
     const take = async (): Promise<Outcome> => {
       const input = { text, config: this.#config, receivedWallMs: Math.floor(this.#context.clock.wallMs()) };
-      const { problem, ...message } = await readPushedInWorker(sink, input, this.#context);
+      const { problem, doubts, ...message } = await readPushedInWorker(sink, input, this.#context);
       const { type, events } = message;
       requestId = message.messageId;
+      doubt = doubts && { events: doubts, eventWallMs: message.eventWallMs };
       if (problem !== undefined && events.length === 0)
         return hold(422, type, problem, { reason: 'invalid' });
       try {

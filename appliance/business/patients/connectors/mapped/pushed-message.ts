@@ -2,11 +2,12 @@
 import { randomUUID } from 'node:crypto';
 import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { Timestamps } from '../../../base/hl7/timestamp.js';
-import { HisError, type AdapterContext, type InboundMessage } from '../his-adapter.js';
+import { HisError, type AdapterContext, type HisEvent, type InboundMessage } from '../his-adapter.js';
+import { present } from '../records.js';
 import { readInWorker } from '../worker/threads.js';
 import { parseJsonMessage } from './json.js';
 import { MappedRecord, type ReadContext } from './mapped-record.js';
-import { readRows } from './read-records.js';
+import { readDoubt, readRows } from './read-records.js';
 import { escapeJson, fillTemplate, renderRequest } from './template.js';
 import { textAt, unwrap, type Message } from './transport.js';
 import { findWrittenTime } from './written-time.js';
@@ -30,6 +31,8 @@ export interface PushedMessage extends Required<
 > {
   /** Why the message, or the first of its unusable records, cannot be read. */
   readonly problem: string | undefined;
+  /** Puts the appointments of the unusable records in doubt, if the index has them. */
+  readonly doubts?: readonly HisEvent[];
 }
 
 /** @throws HisError */
@@ -62,7 +65,14 @@ export function readPushed(
       throw new HisError('refused', 'the message has nothing at the path of any mapped records');
     if (records.length > RECORDS_MAX)
       throw new HisError('refused', `the message has more than ${String(RECORDS_MAX)} records`);
-    const { rows, errors } = readRows(records);
+    const { rows, errors, unusable } = readRows(records);
+    const doubts = unusable
+      .flatMap((record) => readDoubt(record).events)
+      .flatMap((event) => {
+        if (event.kind !== 'appointment') return [];
+        const { id, status, doubt } = event.appointment;
+        return { ...event, appointment: { id, ...present({ status, doubt }) } };
+      });
     const created = findWrittenTime(textAt(message, config.timePath), context.timeZone);
     return {
       messageId,
@@ -71,6 +81,7 @@ export function readPushed(
       // The end of its second, so that it does not look older than a change earlier in that second.
       eventWallMs: Math.min(receivedWallMs, created?.hasTime === true ? created.wallMs + 999 : Infinity),
       problem: errors.map(describeProblem)[0],
+      ...(doubts.length > 0 && { doubts }),
     };
   } catch (error) {
     return unreadable(error, receivedWallMs, messageId);

@@ -11,7 +11,8 @@ import type {
   Slot,
 } from '#cluster/contracts/patient.js';
 import { OPERATIONS, STATUSES } from '#cluster/schema/his-catalogue.js';
-import type { HisEvent, StatedPatient } from '../his-adapter.js';
+import { unconfirmed } from '../../patient-index/stored-status.js';
+import { HisError, type HisEvent, type PolledRow, type StatedPatient } from '../his-adapter.js';
 import { countUnusable } from '../read-each.js';
 import { isOpen, present, readDeath, readDemographics, REPORT_LENGTH_MAX, shorten } from '../records.js';
 import { findKind, readMark } from '../report-marks.js';
@@ -109,8 +110,13 @@ export function readBooking(record: MappedRecord, slot: Slot): Appointment {
 
 /** This reader and the following ones return undefined for a record whose status is mapped to `ignored`. */
 export function readAppointment(record: MappedRecord): Appointment | undefined {
-  const status = record.findStatus(STATUSES.appointment);
-  return status && { ...readVisit(record), ...getTimes(record), status };
+  const status = record.unlessUnusable(() => record.findStatus(STATUSES.appointment) ?? 'ignored');
+  if (status === 'ignored') return undefined;
+  return {
+    ...readVisit(record),
+    ...getTimes(record),
+    ...(status ? { status } : unconfirmed('unknownStatus')),
+  };
 }
 
 function readIssue(record: MappedRecord): Pick<Report, 'id' | 'wallMs' | 'date'> {
@@ -173,6 +179,12 @@ function readEncounter(record: MappedRecord): Encounter | undefined {
   };
 }
 
+/** A relative may have booked, so the number stays on the booking. An empty list clears an earlier one. */
+function readBooked(record: MappedRecord): Omit<Appointment, keyof Times | 'status'> {
+  const hasPhones = 'patientPhones' in record.operation.fields;
+  return { ...readVisit(record), ...(hasPhones && { phones: readPhones(record, 'patientPhones') }) };
+}
+
 function readItemEvent(record: MappedRecord, patientId: string): HisEvent | undefined {
   const { record: kind } = OPERATIONS[record.operation.name];
   if (kind === 'encounter') {
@@ -191,7 +203,7 @@ function readItemEvent(record: MappedRecord, patientId: string): HisEvent | unde
   if (status === undefined) return undefined;
   // A cancellation counts even if it has no usable time.
   const times = isOpen({ status }) ? getTimes(record) : record.unlessUnusable(() => findTimes(record));
-  return { kind: 'appointment', patientId, appointment: { ...readVisit(record), ...times, status } };
+  return { kind: 'appointment', patientId, appointment: { ...readBooked(record), ...times, status } };
 }
 
 /** Reads a record that names its own patient. The patient's event comes first, so that the index checks the identity. */
@@ -201,7 +213,7 @@ export function readEvents(record: MappedRecord): readonly HisEvent[] {
   const id = record.getPatientId('patientId');
   const event = readItemEvent(record, id);
   if (event === undefined) return [];
-  const phones = readPhones(record, 'patientPhones');
+  const phones = event.kind === 'appointment' ? [] : readPhones(record, 'patientPhones');
   const indicator = record.find('deceased');
   const { isDeceased } = readDeath(indicator);
   // The family of a patient who has died must not get a follow-up.
@@ -215,19 +227,55 @@ export function readEvents(record: MappedRecord): readonly HisEvent[] {
   return [{ kind: 'patient', patient, isSecondary: true }, event];
 }
 
+function attempt<Value>(read: () => Value): Value | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof HisError) return undefined;
+    throw error;
+  }
+}
+
+/** Reads what is usable of a record that `readEvents` has refused. Only an appointment that names its patient has events. */
+export function readDoubt(unusable: MappedRecord): ReturnType<PolledRow['readDoubt']> {
+  const record = unusable.uncounted;
+  const id = attempt(() => record.get('id'));
+  const patientId = attempt(() => record.getPatientId('patientId'));
+  if (
+    OPERATIONS[record.operation.name].record !== 'appointment' ||
+    id === undefined ||
+    patientId === undefined
+  )
+    return { id, events: [] };
+  const visit = attempt(() => ({ ...readBooked(record), ...getTimes(record) }));
+  const hasStatus = attempt(() => record.findStatus(STATUSES.appointment)) !== undefined;
+  const appointment = { id, ...visit, ...unconfirmed(hasStatus ? 'unreadable' : 'unknownStatus') };
+  const patient = { id: patientId, ...present({ name: attempt(() => record.find('patientName')) }) };
+  return {
+    id,
+    events: [
+      { kind: 'patient', patient, isSecondary: true },
+      { kind: 'appointment', patientId, appointment },
+    ],
+  };
+}
+
 /** Reads the events of each record. An unusable record is counted, and the others proceed. */
 export function readRows(records: readonly MappedRecord[]): {
   readonly rows: readonly (readonly HisEvent[])[];
   readonly errors: readonly Error[];
+  readonly unusable: readonly MappedRecord[];
 } {
   const errors: Error[] = [];
+  const unusable: MappedRecord[] = [];
   const rows = records.map((record) => {
     try {
       return readEvents(record);
     } catch (error) {
       errors.push(countUnusable(error, record.context.tally));
+      unusable.push(record);
       return [];
     }
   });
-  return { rows: rows.filter(({ length }) => length > 0), errors };
+  return { rows: rows.filter(({ length }) => length > 0), errors, unusable };
 }

@@ -1,7 +1,8 @@
 /** What the mapped connector needs of a transport, so that one reader serves rows, XML and JSON. */
 import { isList } from '#cluster/schema/his-catalogue.js';
 import type { MappedOperation } from '#cluster/schema/interfaces.js';
-import { HisError, type Exchange, type HisAdapter, type WriteExchange } from '../his-adapter.js';
+import { HisError, type Exchange, type HisAdapter, type Listed, type WriteExchange } from '../his-adapter.js';
+import { markPartial } from '../read-each.js';
 import type { Values } from './template.js';
 
 /** A row, an XML element or a JSON object. */
@@ -23,11 +24,7 @@ export interface Message extends Item {
 
 export interface Transport extends Pick<HisAdapter, 'test' | 'request'> {
   /** @throws HisError */
-  call(
-    operation: MappedOperation,
-    values: Values,
-    exchange: Exchange | WriteExchange,
-  ): Promise<readonly Item[]>;
+  call(operation: MappedOperation, values: Values, exchange: Exchange | WriteExchange): Promise<Listed<Item>>;
 }
 
 /** Stands for the password in the message log. */
@@ -60,15 +57,29 @@ export function unwrap(outer: Message, path: string | undefined, parse: (text: s
   return parse(nested);
 }
 
+/**
+ * Selects the records of a response. They are partial if its total is larger.
+ * @throws HisError if a total is mapped, and a response with records has none.
+ */
+export function selectItems(response: Message, { itemsPath, totalPath }: MappedOperation): Listed<Item> {
+  const items = response.items(itemsPath);
+  const total = textAt(response, totalPath);
+  if (totalPath === undefined || (total === '' && items.length === 0)) return items;
+  if (!/^\d+$/.test(total))
+    throw new HisError('refused', 'the response has no count at the path of the total');
+  return markPartial(items, items.length < Number(total));
+}
+
 /** @throws HisError unless the result code says that the request has succeeded, or that a query has found nothing. */
 export function readResult(
   response: Message,
   config: { readonly resultPath?: string; readonly successCodes?: string; readonly emptyCodes?: string },
-  { name, itemsPath }: MappedOperation,
-): readonly Item[] {
+  operation: MappedOperation,
+): Listed<Item> {
+  const { name } = operation;
   const code = textAt(response, config.resultPath);
   if (code === '') throw new HisError('unknown', 'the response has no text at the path of the result code');
-  if (splitCodes(config.successCodes).includes(code)) return response.items(itemsPath);
+  if (splitCodes(config.successCodes).includes(code)) return selectItems(response, operation);
   if ((name === 'test' || isList(name)) && splitCodes(config.emptyCodes).includes(code)) return [];
   throw new HisError(
     'refused',

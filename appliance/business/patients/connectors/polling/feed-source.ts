@@ -1,5 +1,6 @@
 /** Asks the HIS for one feed, one query at a time, and remembers what saves it work. Nothing here must survive a restart. */
 import { MINUTE_MS } from '#cluster/base/durations.js';
+import type { Appointment, Patient } from '#cluster/contracts/patient.js';
 import type { PollName } from '#cluster/schema/his-catalogue.js';
 import type { MappedOperation } from '#cluster/schema/interfaces.js';
 import type { FeatureContext } from '../../../base/feature.js';
@@ -7,7 +8,8 @@ import {
   HisError,
   TooLargeError,
   type Exchange,
-  type Period,
+  type Listed,
+  type PollQuery,
   type PolledRow,
   type StatedPatient,
 } from '../his-adapter.js';
@@ -18,18 +20,25 @@ import type { PollLease } from './poll-lease.js';
 const LOOKUPS_PER_ROUND = 500;
 const LOOKUP_MS_PER_ROUND = 5000;
 const LOOKUP_RETRY_MS = 10 * MINUTE_MS;
+/** A service that ignores the time of day would otherwise be asked for each minute of each day. */
+const HALVINGS_MAX = 500;
 
 export interface Answer {
-  readonly rows: readonly PolledRow[];
+  /** `isPartial`: the HIS has counted more records than it has returned. */
+  readonly rows: Listed<PolledRow>;
   readonly askedWallMs: number;
 }
 
 export class FeedSource {
   readonly link: InterfaceLink;
-  /** The digests of the rows that are unusable or ignored, so that each is counted once. */
-  readonly skipped = new Map<string, 'unusable' | 'ignored' | 'twice'>();
-  /** The digests that the last round lacked. */
-  missing: ReadonlySet<string> = new Set();
+  /** The digests of the rows that are unusable, ignored or doubled, so that each is counted once. */
+  readonly skipped = new Map<string, 'unusable' | 'ignored' | 'doubled'>();
+  /** The refs of the missing appointments that their patient's own list lacks too. */
+  readonly unlisted = new Set<string>();
+  /** The current round has found something that only a full round can settle. */
+  needsFullRound = false;
+  /** An answer of the current round has had fewer records than its total. */
+  isCutOff = false;
   /** How long the HIS has worked for the current round. */
   spentMs = 0;
   /** The first failure of the current round. */
@@ -57,12 +66,14 @@ export class FeedSource {
   beginRound(): void {
     this.spentMs = 0;
     this.failure = undefined;
+    this.isCutOff = false;
+    this.needsFullRound = false;
     this.#lookupMs = 0;
     this.#patients.clear();
   }
 
   /** @throws HisError */
-  ask<Result>(query: (exchange: Exchange) => Promise<Result>, link = this.link): Promise<Result> {
+  #ask<Result>(query: (exchange: Exchange) => Promise<Result>, link = this.link): Promise<Result> {
     const { clock } = this.#context;
     const timed = async (exchange: Exchange): Promise<Result> => {
       const startMs = clock.monotonicMs();
@@ -75,30 +86,49 @@ export class FeedSource {
     return this.#lease.keepDuring(() => link.pollInTurn(timed));
   }
 
-  /** Halves a period whose answer is too large, if the request names the time of day. @throws HisError */
-  async *list(period: Period): AsyncGenerator<Answer> {
-    const { fromWallMs, toWallMs } = period;
+  /** Halves a period whose answer is too large or cut off, if the request names the time of day. @throws HisError */
+  async *list(query: PollQuery): AsyncGenerator<Answer> {
+    const { fromWallMs, toWallMs } = query;
     const poll = this.link.adapter[this.#operation.name];
     if (poll === undefined) throw new HisError('notSent', 'the interface could not be started');
     const key = [fromWallMs, toWallMs].join();
-    if (!this.#tooLarge.has(key)) {
+    const canHalve =
+      this.#namesMinutes && toWallMs - fromWallMs > MINUTE_MS && this.#tooLarge.size < HALVINGS_MAX;
+    if (!this.#tooLarge.has(key) || query.sinceWallMs !== undefined) {
       try {
-        yield await this.ask(async (exchange) => ({
+        const answer = await this.#ask(async (exchange) => ({
           askedWallMs: Math.floor(this.#context.clock.wallMs()),
-          rows: await poll(period, exchange),
+          rows: await poll(query, exchange),
         }));
-        return;
+        if (answer.rows.isPartial !== true || !canHalve) {
+          yield answer;
+          return;
+        }
       } catch (error) {
         if (!(error instanceof TooLargeError)) throw error;
         // As a refusal, it costs only its own day.
-        if (!this.#namesMinutes || toWallMs - fromWallMs <= MINUTE_MS)
-          throw new HisError('refused', error.message);
-        this.#tooLarge.add(key);
+        if (!canHalve) throw new HisError('refused', error.message);
       }
+      this.#tooLarge.add(key);
     }
     const middleWallMs = Math.floor((fromWallMs + toWallMs) / 2 / MINUTE_MS) * MINUTE_MS;
-    yield* this.list({ fromWallMs, toWallMs: middleWallMs });
-    yield* this.list({ fromWallMs: middleWallMs, toWallMs });
+    yield* this.list({ ...query, toWallMs: middleWallMs });
+    yield* this.list({ ...query, fromWallMs: middleWallMs });
+  }
+
+  /** @returns A patient's own list, or undefined if it must be asked for in a later round. */
+  async listAppointments(getPatient: () => Promise<Patient>): Promise<Listed<Appointment> | undefined> {
+    const list = this.link.adapter.listAppointments?.bind(this.link.adapter);
+    if (list === undefined || this.#lookupMs >= LOOKUP_MS_PER_ROUND) return undefined;
+    const [patient, { spentMs }] = [await getPatient(), this];
+    try {
+      return await this.#ask((exchange) => list(patient, exchange));
+    } catch (error) {
+      if (!(error instanceof HisError)) throw error;
+      return undefined;
+    } finally {
+      this.#lookupMs += this.spentMs - spentMs;
+    }
   }
 
   /** @returns Undefined if the patient must be asked for in a later round. */
@@ -122,7 +152,7 @@ export class FeedSource {
       return this.#patients.get(id);
     const { spentMs } = this;
     try {
-      this.#patients.set(id, await this.ask((exchange) => find(id, exchange), link));
+      this.#patients.set(id, await this.#ask((exchange) => find(id, exchange), link));
     } catch (error) {
       if (!(error instanceof HisError)) throw error;
       // Some services refuse an ID that they do not know.

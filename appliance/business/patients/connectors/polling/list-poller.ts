@@ -5,16 +5,16 @@ import { MINUTE_MS } from '#cluster/base/durations.js';
 import { IDLE } from '#cluster/jobs/job.js';
 import { capabilitiesOf } from '#cluster/schema/his-capabilities.js';
 import { INTERVAL_SECONDS, POLL_NAMES, type PollName } from '#cluster/schema/his-catalogue.js';
+import { listPlaceholders } from '#cluster/schema/his-keys.js';
 import type { MappedOperation } from '#cluster/schema/interfaces.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import type { InterfaceLink } from '../interfaces/interface-link.js';
 import { FeedSource } from './feed-source.js';
-import { listHeldChanges } from './held-changes.js';
 import { PollLease } from './poll-lease.js';
 import { PollRound } from './poll-round.js';
-import { NO_HOLD, SET_CURSOR, type Feed, type PollParts } from './polled-records.js';
-import { listDays, listPastDays, periodOfDay } from './rules.js';
+import { SET_CURSOR, type Feed, type PollParts } from './polled-records.js';
+import { isLate, listDays, listPastDays, periodOfDay } from './rules.js';
 
 interface Polled {
   readonly link: InterfaceLink;
@@ -22,41 +22,47 @@ interface Polled {
 }
 
 interface Schedule {
+  readonly polled: Polled;
   readonly source: FeedSource;
   /** A schedule lasts for a day, which bounds what its source remembers. */
   readonly day: string;
   lastWallMs: number;
   lastFullWallMs: number;
+  /** The start of the last round that has read the list to its end. */
+  readWallMs: number;
+  /** The end of that round, or when this node began to poll the list. Monotonic. */
+  readMs: number;
   waitMs: number;
+  isInProgress: boolean;
 }
 
 const FULL_ROUND_MS = 10 * MINUTE_MS;
 const RENEWAL_MS = 20_000;
 const STANDBY_MS = 5000;
-const MASS_CHANGE_MS = 2 * MINUTE_MS;
+/** A long round gives way to the other lists after this long. */
+const SLICE_MS = 5000;
+/** `{{since}}` goes back this much further, for the HIS's clock and for transactions that commit late. */
+const OVERLAP_MS = 5 * MINUTE_MS;
 /** A failing list, and any but that of appointments, waits this many times as long as the HIS has worked for it. */
 const REST_FACTOR = 10;
 /** After this long, the past days give way to the current lists. */
 const PAST_MS_PER_ROUND = 5000;
+const CUT_OFF = 'the list is cut off: the HIS counts more records than it returns';
 
 const STATE = `SELECT mapping, generation, is_first, problem,
     (SELECT wall_ms FROM his_cursors c WHERE c.feed = ?1) AS doneWallMs /* number */,
     (SELECT wall_ms FROM his_cursors c WHERE c.feed = ?1 || ' start') AS startWallMs /* number */,
     (SELECT wall_ms FROM his_cursors c WHERE c.feed = ?1 || ' past') AS pastWallMs /* number | null */
   FROM his_polls WHERE feed = ?1`;
-const OPEN_HOLDS = `SELECT MIN(day) AS firstDay /* string | null */,
-    SUM(decision IS NULL AND hold_kind <> 'missing' AND hold_wall_ms > ?) AS recentCount /* number | null */
-  FROM his_polled INDEXED BY his_polled_held WHERE hold_kind IS NOT NULL AND feed = ? AND decision IS NOT 'dismiss'`;
-const RELEASE = `UPDATE his_polled INDEXED BY his_polled_held SET ${NO_HOLD} WHERE hold_kind IS NOT NULL AND feed = ?`;
 const ADD_CURSOR = 'INSERT OR IGNORE INTO his_cursors (feed, wall_ms) VALUES (?, ?)';
 
 export class ListPoller {
-  /** How many changes wait for a person. */
-  heldCount = 0;
   readonly #context: FeatureContext;
   readonly #parts: PollParts;
   readonly #lease: PollLease;
   readonly #schedules = new Map<PollName, Schedule>();
+  /** The sources whose last round was cut off. */
+  readonly #cutOff = new WeakSet<FeedSource>();
 
   constructor(context: FeatureContext, parts: PollParts) {
     this.#context = context;
@@ -64,27 +70,29 @@ export class ListPoller {
     this.#lease = new PollLease(context);
   }
 
+  /** Describes the lists that are late or cut off. Only the node that polls knows them. */
+  get incompleteLists(): readonly string[] {
+    const { clock } = this.#context;
+    if (!this.#context.isServing()) return [];
+    return [...this.#schedules.values()].flatMap(({ polled, source, readMs }) => {
+      const { name, intervalSeconds = INTERVAL_SECONDS } = polled.operation;
+      const list = `${polled.link.config.id}: ${name}`;
+      if (!this.#isRunning(polled)) return [];
+      if (isLate(name, clock.monotonicMs() - readMs, intervalSeconds * 1000)) return `${list} is late`;
+      return this.#cutOff.has(source) ? `${list} is cut off` : [];
+    });
+  }
+
   /** @returns When it is due next. */
   async run(): Promise<number> {
     const { clock } = this.#context;
     const feeds = this.#listFeeds();
-    if (feeds.length === 0) {
-      this.heldCount = 0;
-      return IDLE;
-    }
+    if (feeds.length === 0) return IDLE;
     const startWallMs = clock.wallMs();
     const isHolder = await this.#lease.take();
-    const schedules: Schedule[] = [];
-    let hasPolled = false;
     if (!isHolder) this.#schedules.clear();
-    for (const feed of isHolder ? feeds : []) {
-      const schedule = this.#scheduleOf(feed);
-      schedules.push(schedule);
-      if (Math.abs(startWallMs - schedule.lastWallMs) < schedule.waitMs || !this.#isRunning(feed)) continue;
-      await this.#poll(feed, schedule);
-      schedule.lastWallMs = startWallMs;
-      hasPolled = true;
-    }
+    const schedules = isHolder ? feeds.map((feed) => this.#scheduleOf(feed)) : [];
+    const hasPolled = await this.#pollDue(schedules);
     if (!feeds.every((feed) => this.#isRunning(feed))) return startWallMs;
     // The other node may be able to connect.
     if (hasPolled && schedules.every(({ source }) => source.failure?.failure === 'notSent'))
@@ -94,6 +102,32 @@ export class ListPoller {
       startWallMs + (isHolder ? RENEWAL_MS : STANDBY_MS),
       ...schedules.map(({ lastWallMs, waitMs }) => lastWallMs + waitMs),
     );
+  }
+
+  /**
+   * Polls the lists that are due, the appointments first. Any other list calls this again after each slice of its round,
+   * so that a long one holds up none of the others.
+   * @returns Whether any was due.
+   */
+  async #pollDue(schedules: readonly Schedule[]): Promise<boolean> {
+    const { clock } = this.#context;
+    let hasPolled = false;
+    for (const schedule of schedules) {
+      const { polled, lastWallMs, waitMs, isInProgress } = schedule;
+      const startWallMs = clock.wallMs();
+      if (isInProgress || Math.abs(startWallMs - lastWallMs) < waitMs || !this.#isRunning(polled)) continue;
+      let sliceEndMs = clock.monotonicMs() + SLICE_MS;
+      const pause = async (): Promise<void> => {
+        if (polled.operation.name === 'pollAppointments' || clock.monotonicMs() < sliceEndMs) return;
+        if (await this.#pollDue(schedules)) await this.#showState(schedules.map((one) => one.polled));
+        sliceEndMs = clock.monotonicMs() + SLICE_MS;
+      };
+      schedule.isInProgress = true;
+      await this.#poll(schedule, pause).finally(() => (schedule.isInProgress = false));
+      schedule.lastWallMs = startWallMs;
+      hasPolled = true;
+    }
+    return hasPolled;
   }
 
   #isRunning({ link }: Polled): boolean {
@@ -111,13 +145,23 @@ export class ListPoller {
     );
   }
 
-  #scheduleOf({ link, operation }: Polled): Schedule {
-    const day = dayOf(this.#context.clock.wallMs(), this.#context.timeZone);
+  #scheduleOf(polled: Polled): Schedule {
+    const { link, operation } = polled;
+    const { clock, timeZone } = this.#context;
+    const day = dayOf(clock.wallMs(), timeZone);
     const known = this.#schedules.get(operation.name);
     if (known?.source.link === link && known.day === day) return known;
-    const source = new FeedSource(this.#context, this.#lease, link, operation);
-    if (known?.source.link === link) source.missing = known.source.missing;
-    const schedule = { source, day, lastWallMs: 0, lastFullWallMs: 0, waitMs: 0 };
+    const schedule = {
+      polled,
+      source: new FeedSource(this.#context, this.#lease, link, operation),
+      day,
+      lastWallMs: 0,
+      lastFullWallMs: 0,
+      readWallMs: 0,
+      readMs: known?.source.link === link ? known.readMs : clock.monotonicMs(),
+      waitMs: 0,
+      isInProgress: false,
+    };
     this.#schedules.set(operation.name, schedule);
     return schedule;
   }
@@ -125,7 +169,7 @@ export class ListPoller {
   /** Starts a new generation if the feed is new, or is read from another place or in another way. */
   async #readState({
     link: { config },
-    operation: { intervalSeconds, daysAhead, daysBack, ...operation },
+    operation: { intervalSeconds, daysAhead, daysBack, cancelsByDeleting, totalPath, ...operation },
   }: Polled) {
     const { store, clock, timeZone } = this.#context;
     const { name } = operation;
@@ -139,6 +183,8 @@ export class ListPoller {
       'charset' in config && config.charset,
       timeZone,
       { translations: {}, ...operation },
+      // It is part of an appointment's key.
+      ...(name === 'pollAppointments' ? [config.id] : []),
     ];
     const mapping = this.#parts.keys.hash('mapping', JSON.stringify(described, sorted));
     for (;;) {
@@ -155,45 +201,61 @@ export class ListPoller {
         [ADD_CURSOR, name, nowWallMs],
         [ADD_CURSOR, `${name} start`, nowWallMs],
         ['DELETE FROM his_cursors WHERE feed = ?', `${name} past`],
-        [RELEASE, name],
       ]);
     }
   }
 
-  async #poll(polled: Polled, schedule: Schedule): Promise<void> {
-    const { store, clock, timeZone } = this.#context;
-    const { name, daysAhead, daysBack, intervalSeconds = INTERVAL_SECONDS } = polled.operation;
-    const { source } = schedule;
+  async #poll(schedule: Schedule, pause: Feed['pause']): Promise<void> {
+    const { clock, timeZone } = this.#context;
+    const { polled, source } = schedule;
+    const { link, operation } = polled;
+    const {
+      name,
+      daysAhead,
+      daysBack,
+      intervalSeconds = INTERVAL_SECONDS,
+      cancelsByDeleting = false,
+    } = operation;
     const state = await this.#readState(polled);
     const nowWallMs = Math.floor(clock.wallMs());
-    const [holds] = await store.read([OPEN_HOLDS, nowWallMs - MASS_CHANGE_MS, name]);
-    const firstHeldDay = holds?.firstDay ?? undefined;
     const isFirst = state.is_first === 1;
-    // A record that is missing or held may have moved to any other day.
     const isFull =
-      isFirst ||
-      firstHeldDay !== undefined ||
-      source.missing.size > 0 ||
-      Math.abs(nowWallMs - schedule.lastFullWallMs) >= FULL_ROUND_MS;
-    const doneWallMs = Math.min(
-      state.doneWallMs,
-      firstHeldDay === undefined ? Infinity : Date.parse(firstHeldDay),
-    );
-    const days = listDays(name, { isFull, nowWallMs, doneWallMs }, timeZone, daysAhead);
-    const { generation, startWallMs } = state;
-    const feed = { name, link: polled.link, lease: this.#lease, generation, isFirst, startWallMs };
+      isFirst || source.needsFullRound || Math.abs(nowWallMs - schedule.lastFullWallMs) >= FULL_ROUND_MS;
+    const asksForChanges = listPlaceholders([operation.template, operation.path].join()).includes('since');
+    const sinceWallMs =
+      asksForChanges && !isFull ? Math.min(schedule.readWallMs, nowWallMs) - OVERLAP_MS : undefined;
+    const { generation, startWallMs, doneWallMs } = state;
+    // An appointment may have moved to any day, and only a list of changes is cheap enough to read them all.
+    const hasAllDays = isFull || (asksForChanges && name === 'pollAppointments');
+    const days = listDays(name, { isFull: hasAllDays, nowWallMs, doneWallMs }, timeZone, daysAhead);
+    const feed = {
+      name,
+      link,
+      lease: this.#lease,
+      generation,
+      isFirst,
+      startWallMs,
+      cancelsByDeleting,
+      pause,
+    };
     source.beginRound();
     const isComplete = await new PollRound(this.#context, this.#parts, feed, source).run(
       days,
       isFull,
-      holds?.recentCount ?? 0,
+      sinceWallMs,
     );
+    if (isComplete && !source.isCutOff) schedule.readWallMs = nowWallMs;
+    if (source.failure === undefined) schedule.readMs = clock.monotonicMs();
     const usualMs = name === 'pollAppointments' ? 0 : source.spentMs;
     const pastDays = listPastDays(name, { nowWallMs, pastWallMs: state.pastWallMs }, timeZone, daysBack);
     await this.#readPast(feed, source, pastDays);
     if (!this.#isRunning(polled)) return;
-    const problem = source.failure?.message ?? null;
-    const restMs = (problem === null ? usualMs : source.spentMs) * REST_FACTOR;
+    const { failure, isCutOff } = source;
+    if (isCutOff) this.#cutOff.add(source);
+    // A round that reads less than the one that was cut off proves nothing.
+    else if (isFull) this.#cutOff.delete(source);
+    const problem = failure?.message ?? (this.#cutOff.has(source) ? CUT_OFF : null);
+    const restMs = (failure === undefined ? usualMs : source.spentMs) * REST_FACTOR;
     schedule.waitMs = Math.max(intervalSeconds * 1000, Math.min(restMs, FULL_ROUND_MS / 2));
     const statements: Statement[] = [];
     if (problem !== state.problem || (isFirst && isComplete))
@@ -205,22 +267,18 @@ export class ListPoller {
       ]);
     if (isFull && isComplete && dayOf(state.doneWallMs, timeZone) !== schedule.day)
       statements.push([SET_CURSOR, name, nowWallMs]);
-    const [firstDay = ''] = [...pastDays.slice(-1), ...days].toSorted();
-    if (firstHeldDay !== undefined && firstHeldDay < firstDay)
-      statements.push([`${RELEASE} AND day < ?`, name, firstDay]);
     if (statements.length > 0) await this.#lease.write(statements);
     if (isFull && isComplete) schedule.lastFullWallMs = nowWallMs;
   }
 
-  /** Reads some of the days that are read only once. It stays at a day that fails, or whose changes wait for a person. */
+  /** Reads some of the days that are read only once. It stays at a day that fails or is cut off. */
   async #readPast(feed: Feed, source: FeedSource, days: readonly string[]): Promise<void> {
-    const { store, clock, timeZone } = this.#context;
+    const { clock, timeZone } = this.#context;
     const endMs = clock.monotonicMs() + PAST_MS_PER_ROUND;
     for (const day of days) {
       if (source.failure !== undefined || clock.monotonicMs() >= endMs) return;
-      if (!(await new PollRound(this.#context, this.#parts, feed, source).run([day], true, 0))) return;
-      const [holds] = await store.read([OPEN_HOLDS, 0, feed.name]);
-      if (holds?.firstDay === day) return;
+      if (!(await new PollRound(this.#context, this.#parts, feed, source).run([day], true))) return;
+      if (source.isCutOff) return;
       await this.#lease.write([[SET_CURSOR, `${feed.name} past`, periodOfDay(day, timeZone).fromWallMs]]);
     }
   }
@@ -238,6 +296,5 @@ export class ListPoller {
         own.filter((state) => state.problem === null && state.is_first === 0).map(({ feed }) => feed),
       );
     }
-    this.heldCount = (await listHeldChanges(store)).reduce((sum, { count }) => sum + count, 0);
   }
 }

@@ -1,144 +1,84 @@
 /**
- * Many systems delete a cancelled appointment or a revoked discharge. But a list also lacks records while its view is being
- * refreshed, or when a service cuts it short. So a record is cancelled only if two complete rounds have lacked it, and
- * nothing puts its list in doubt.
+ * A list lacks a record that the HIS has deleted, but also while a joined row is being edited, or when a service cuts it
+ * short. So a missing appointment is unconfirmed, and is cancelled only if the interface says that the HIS deletes rows.
  */
-import { DAY_MS } from '#cluster/base/durations.js';
-import { HisError, type HisEvent } from '../his-adapter.js';
+import { unconfirmed } from '../../patient-index/stored-status.js';
+import type { HisEvent } from '../his-adapter.js';
 import type { FeedSource } from './feed-source.js';
 import {
+  markOf,
   ROWS_PER_READ,
   split,
   type Change,
   type Feed,
-  type Hold,
   type PolledRecords,
   type PollParts,
   type Stored,
 } from './polled-records.js';
-import { isListInDoubt, isPageSize, isUpcoming } from './rules.js';
-
-export interface ListedDay {
-  readonly day: string;
-  readonly listed: number;
-  readonly known: number;
-  /** The digests that no answer of the round has had or replaced. */
-  readonly absent: readonly string[];
-}
+import { isDeleted, isMissed } from './rules.js';
 
 interface Round {
   readonly parts: PollParts;
   readonly feed: Feed;
   readonly source: FeedSource;
   readonly records: PolledRecords;
-  readonly holds: readonly Hold[];
-  /** Has `undefined` if not even the ID of a row could be read. */
-  readonly unusableIds: ReadonlySet<string | undefined>;
   readonly startWallMs: number;
+  readonly isFull: boolean;
+  readonly isWhole: boolean;
 }
 
-interface Missing extends Change {
-  /** Undefined if the record no longer matters, and is only forgotten. */
-  readonly subject: { readonly id: string; readonly patientId: string } | undefined;
-  readonly storedDigest: string;
-}
-
-/** Older discharges may simply have left a view of recent ones. */
-const REVOCABLE_MS = DAY_MS;
-
-function describe(
-  { feed, startWallMs, unusableIds }: Round,
-  { polled, item, patientId }: Stored,
-  isAccepted: boolean,
-): Missing[] {
-  if (polled === undefined || (item !== undefined && unusableIds.has(item.id))) return [];
-  const { ref, day, digest: storedDigest } = polled;
-  const version = { ref, day, digest: '', storedDigest, askedWallMs: Math.max(startWallMs, polled.wallMs) };
-  const forgotten = [{ ...version, events: [], isBaseline: false, subject: undefined }];
-  if (item === undefined || patientId === undefined) return forgotten;
-  // A list of waiting patients loses each one who arrives, so a visit that has begun is never cancelled.
-  const matters =
-    item.status === 'ended'
-      ? isAccepted || (item.endWallMs ?? 0) > startWallMs - REVOCABLE_MS
-      : isUpcoming(item, startWallMs) && (item.startWallMs ?? 0) > startWallMs;
-  if (!matters) return forgotten;
-  const cancelled = { id: item.id, status: 'cancelled' } as const;
-  const event: HisEvent =
-    feed.name === 'pollAppointments'
-      ? { kind: 'appointment', patientId, appointment: cancelled }
-      : { kind: 'encounter', patientId, encounter: cancelled };
-  return [
-    {
-      ...version,
-      events: [event],
-      isBaseline: polled.generation !== feed.generation,
-      subject: { id: item.id, patientId },
-    },
-  ];
-}
-
-/** Asks for the patient's own list, which also has an appointment that has moved beyond the polled days. Undefined if in doubt. */
-async function findEvents(
-  { feed, source, parts }: Round,
-  { subject, events }: Missing,
-  listed: number,
-): Promise<readonly HisEvent[] | undefined> {
-  const { adapter } = feed.link;
-  const list = feed.name === 'pollAppointments' ? adapter.listAppointments?.bind(adapter) : undefined;
-  if (list === undefined || subject === undefined) return isPageSize(listed) ? undefined : events;
-  const { id, patientId } = subject;
-  try {
-    const patient = (await parts.directory.latest.find(parts.keys.patientRef(patientId)))?.patient ?? {
-      id: patientId,
-    };
-    const own = await source.ask((exchange) => list(patient, exchange));
-    const appointment = own.find((one) => one.id === id);
-    if (appointment !== undefined) return [{ kind: 'appointment', patientId, appointment }];
-    return own.isPartial === true ? undefined : events;
-  } catch (error) {
-    if (error instanceof HisError) return undefined;
-    throw error;
+/** @returns Undefined if nothing new is known of the record. */
+async function findChange(round: Round, stored: Stored): Promise<Change | undefined> {
+  const { parts, feed, source, startWallMs } = round;
+  const { cancelsByDeleting } = feed;
+  const { ref, key, day, indexed } = stored;
+  const mark = markOf('missing', ref);
+  const change = (digest: string, ...events: readonly HisEvent[]): Change => {
+    const askedWallMs = Math.max(startWallMs, stored.wallMs);
+    return { ref, key, day, digest, events, askedWallMs, isBaseline: false };
+  };
+  if (indexed === undefined || !isMissed(indexed.item, cancelsByDeleting, startWallMs)) return change('');
+  const { item, patientId } = indexed;
+  const { id } = item;
+  const isStay = feed.name === 'pollEncounters';
+  const doubt = { kind: 'appointment', patientId, appointment: { id, ...unconfirmed('missing') } } as const;
+  if (stored.digest !== mark) {
+    // It may have moved to a day that this round has not read.
+    source.needsFullRound = true;
+    source.unlisted.delete(ref);
+    return isStay ? change(mark) : change(mark, doubt);
   }
+  let ownList: 'unmapped' | 'lacks' | 'unknown' = 'unmapped';
+  if (!isStay && feed.link.adapter.listAppointments !== undefined) {
+    const patient = async () =>
+      (await parts.directory.latest.find(parts.keys.patientRef(patientId)))?.patient ?? { id: patientId };
+    const own = source.unlisted.has(ref) ? [] : await source.listAppointments(patient);
+    const [appointment, ...others] = own?.filter((one) => one.id === id) ?? [];
+    if (appointment !== undefined && others.length === 0)
+      return change(mark, { kind: 'appointment', patientId, appointment });
+    ownList = own === undefined || own.isPartial === true || others.length > 0 ? 'unknown' : 'lacks';
+    if (ownList === 'lacks' && !cancelsByDeleting) source.unlisted.add(ref);
+  }
+  if (isDeleted({ cancelsByDeleting, isRoundWhole: round.isWhole, ownList }))
+    return change(
+      '',
+      isStay
+        ? { kind: 'encounter', patientId, encounter: { id, status: 'cancelled' } }
+        : { kind: 'appointment', patientId, appointment: { id, status: 'deleted' } },
+    );
+  return isStay || item.status === 'unconfirmed' ? undefined : change(mark, doubt);
 }
 
-/**
- * @param earlier The digests that the round before has lacked. This round is a full one unless there are none.
- * @returns The digests that the next round must look for.
- */
-export async function settleMissing(
-  round: Round,
-  days: readonly ListedDay[],
-  earlier: ReadonlySet<string>,
-): Promise<ReadonlySet<string>> {
-  const { records, holds, unusableIds } = round;
-  const decisions = new Map(
-    holds.filter(({ kind }) => kind === 'missing').map((one) => [one.storedDigest, one.decision]),
-  );
-  const isAccepted = (digest = ''): boolean => decisions.get(digest) === 'apply';
-  const lists = [];
-  for (const list of days) {
-    const open = list.absent.filter((digest) => !decisions.has(digest) || isAccepted(digest));
-    const found: Missing[] = [];
-    for (const part of split(open, ROWS_PER_READ))
-      for (const stored of await records.readByDigests(list.day, part))
-        found.push(...describe(round, stored, isAccepted(stored.polled?.digest)));
-    await records.apply(found.filter((one) => isAccepted(one.storedDigest)));
-    const fresh = found.filter((one) => !isAccepted(one.storedDigest));
-    const waiting = list.absent.filter((digest) => decisions.get(digest) === null);
-    lists.push({ ...list, fresh, missing: fresh.length + waiting.length });
-  }
-  const all = lists.flatMap(({ fresh }) => fresh);
-  const total = all.filter(({ subject }) => subject !== undefined).length;
-  const [held, changes]: [Missing[], Change[]] = [[], []];
-  for (const list of lists)
-    for (const one of list.fresh.filter(({ storedDigest }) => earlier.has(storedDigest))) {
-      const isInDoubt = one.isBaseline || unusableIds.has(undefined) || isListInDoubt(list, total);
-      const events =
-        one.subject === undefined ? [] : isInDoubt ? undefined : await findEvents(round, one, list.listed);
-      if (events === undefined) held.push(one);
-      else changes.push({ ...one, events });
+/** @param absent The digests of a day that no row of the round has had or replaced. */
+export async function settleMissing(round: Round, day: string, absent: readonly string[]): Promise<void> {
+  // Only a full round shows that a record is missing for the second time.
+  const due = absent.filter((digest) => round.isFull || !digest.startsWith(markOf('missing', '')));
+  for (const part of split(due, ROWS_PER_READ)) {
+    const changes: Change[] = [];
+    for (const stored of await round.records.readByDigests(day, part)) {
+      const change = await findChange(round, stored);
+      if (change !== undefined) changes.push(change);
     }
-  await records.hold(held.map(({ ref, day, digest }) => ({ ref, day, digest, kind: 'missing' })));
-  await records.apply(changes);
-  return new Set(all.map(({ storedDigest }) => storedDigest).filter((digest) => !earlier.has(digest)));
+    await round.records.apply(changes);
+  }
 }

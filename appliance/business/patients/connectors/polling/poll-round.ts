@@ -2,35 +2,57 @@
 import { addDays, dayOf } from '#cluster/base/calendar.js';
 import type { Patient } from '#cluster/contracts/patient.js';
 import { capabilitiesOf } from '#cluster/schema/his-capabilities.js';
-import type { HoldKind } from '#cluster/schema/his-catalogue.js';
 import type { FeatureContext } from '../../../base/feature.js';
+import { isPending, unconfirmed } from '../../patient-index/stored-status.js';
 import { HisError, type HisEvent, type PolledRow, type StatedPatient } from '../his-adapter.js';
+import { present } from '../records.js';
 import type { Answer, FeedSource } from './feed-source.js';
 import { settleMissing } from './missing-records.js';
 import {
+  markOf,
   PolledRecords,
   ROWS_PER_READ,
   split,
   type Change,
   type Feed,
-  type Hold,
   type PollParts,
   type Stored,
-  type Version,
 } from './polled-records.js';
-import { CHANGES_MAX, changesCard, findRisk, isMassChange, isUpcoming, periodOfDay } from './rules.js';
+import { isSameAppointment, periodOfDay, type StoredItem } from './rules.js';
 
-interface Row extends Version {
-  readonly patient: StatedPatient;
-  readonly item: Exclude<HisEvent, { kind: 'patient' | 'merge' }> | undefined;
+type ItemEvent = Exclude<HisEvent, { kind: 'patient' | 'merge' }>;
+
+/** A row whose digest is new. */
+interface Fresh {
+  readonly key: string | null;
+  readonly digest: string;
+  readonly askedWallMs: number;
 }
 
-/** A change that takes something back. It waits for the end of the round, when their number is known. */
-interface Risk extends Version {
-  readonly kind: HoldKind;
-  readonly storedDigest: string;
-  /** Is not kept if the record is certain to be held. */
-  readonly change: Change | undefined;
+interface Row extends Fresh {
+  readonly ref: string;
+  readonly day: string;
+  readonly patient: StatedPatient;
+  readonly item: ItemEvent | undefined;
+}
+
+/** So many changes wait for the rest of the round, which may have a second row with one of their IDs. */
+const WAITING_MAX = 2000;
+
+/**
+ * Keeps only the last 72 bits of each key, which is a hash. V8 stores a longer part of a string as a pointer into the whole
+ * one, which doubles the memory of a round over 200,000 patients.
+ */
+class HashMap<Value> {
+  readonly #values = new Map<string, Value>();
+
+  get(hash: string): Value | undefined {
+    return this.#values.get(hash.slice(-12));
+  }
+
+  set(hash: string, value: Value): void {
+    this.#values.set(hash.slice(-12), value);
+  }
 }
 
 export class PollRound {
@@ -39,18 +61,18 @@ export class PollRound {
   readonly #feed: Feed;
   readonly #source: FeedSource;
   readonly #records: PolledRecords;
-  readonly #known = new Set<string>();
-  readonly #seen = new Set<string>();
-  /** The known digests whose record has appeared in another version. */
-  readonly #replaced = new Set<string>();
-  /** How many unknown versions of each record have appeared. */
-  readonly #versionCounts = new Map<string, number>();
-  /** Keyed by ref. */
-  readonly #holds = new Map<string, Hold>();
-  readonly #holdsByDigest = new Map<string, Hold>();
-  readonly #unusableIds = new Set<string | undefined>();
-  readonly #risks: Risk[] = [];
+  /** The stored digests and those of the round. `replaced`: the record has appeared in another version. */
+  readonly #digests = new HashMap<'absent' | 'seen' | 'replaced'>();
+  /** How many new versions of each record have appeared, by its key or else its ref. */
+  readonly #versionCounts = new HashMap<number>();
+  readonly #waiting: Row[] = [];
+  /** The rows of appointments that have nothing usable but their ID. */
+  readonly #unreadable: Fresh[] = [];
+  /** The rows of appointments that were doubled. Only the end of a full round shows that they no longer are. */
+  readonly #onceDoubled: Row[] = [];
+  #rowCount = 0;
   #unusableCount = 0;
+  #hasNameless = false;
   #hasDeferred = false;
 
   constructor(context: FeatureContext, parts: PollParts, feed: Feed, source: FeedSource) {
@@ -63,134 +85,98 @@ export class PollRound {
 
   /**
    * A failure of the HIS is left in the source.
-   * @param recentCount How many changes have just been held. A mass change may take several rounds to appear.
-   * @returns Whether every row of every day is now stored, held or counted as unusable.
+   * @param sinceWallMs Asks only for the rows that have changed, so that the round cannot tell what is missing.
+   * @returns Whether every row of every day is now stored or counted as unusable.
    */
-  async run(days: readonly string[], isFull: boolean, recentCount: number): Promise<boolean> {
-    const [feed, source, records] = [this.#feed, this.#source, this.#records];
+  async run(days: readonly string[], isFull: boolean, sinceWallMs?: number): Promise<boolean> {
+    const [parts, feed, source, records] = [this.#parts, this.#feed, this.#source, this.#records];
     const startWallMs = Math.floor(this.#context.clock.wallMs());
-    const earlier = source.missing;
-    source.missing = new Set();
     const digestsByDay = await this.#load(days);
-    const counts = await this.#readDays(days);
-    await this.#settleRisks(recentCount);
-    if (counts.size < days.length) return false;
-    if (this.#unusableCount > 0 && this.#unusableCount === this.#seen.size)
-      source.failure ??= new HisError('refused', 'no record is usable; see the unusable values');
-    const holds = [...this.#holds.values()];
-    const isOver = ({ ref, day, kind, digest, storedDigest }: Hold): boolean =>
-      !this.#versionCounts.has(ref) &&
-      // The patients of the next day are loaded too, but another round reads them.
-      (feed.name !== 'pollPatients' || counts.has(day)) &&
-      (kind === 'missing' ? this.#seen.has(storedDigest) : isFull && !this.#seen.has(digest));
-    await records.release(holds.filter(isOver).map(({ ref }) => ref));
-    if (feed.name === 'pollAppointments' || feed.name === 'pollEncounters') {
-      const lists = [...counts].map(([day, listed]) => {
-        const digests = digestsByDay.get(day) ?? [];
-        const absent = digests.filter((one) => !this.#seen.has(one) && !this.#replaced.has(one));
-        return { day, listed, known: digests.length, absent };
-      });
-      const round = {
-        parts: this.#parts,
-        feed,
-        source,
-        records,
-        holds,
-        unusableIds: this.#unusableIds,
-        startWallMs,
-      };
-      source.missing = await settleMissing(round, lists, earlier);
+    const readDays = await this.#readDays(days, sinceWallMs);
+    const isRead = readDays.length === days.length;
+    await this.#store(this.#waiting);
+    await this.#doubtUnreadable();
+    if (isRead && isFull) await this.#store(this.#onceDoubled, true);
+    else source.needsFullRound ||= this.#onceDoubled.length > 0;
+    const isWhole = isRead && !source.isCutOff && !this.#hasNameless;
+    const round = { parts, feed, source, records, startWallMs, isFull, isWhole };
+    for (const day of sinceWallMs === undefined ? readDays : []) {
+      const absent = digestsByDay.get(day)?.filter((one) => this.#digests.get(one) === 'absent');
+      await settleMissing(round, day, absent ?? []);
     }
-    return !this.#hasDeferred;
+    if (sinceWallMs === undefined && this.#unusableCount > 0 && this.#unusableCount === this.#rowCount)
+      source.failure ??= new HisError('refused', 'no record is usable; see the unusable values');
+    return isRead && !this.#hasDeferred;
   }
 
-  /** A query with BETWEEN also returns the day after the last. */
+  /** @returns The digests of each day, if the feed looks for missing records. */
   async #load(days: readonly string[]): Promise<ReadonlyMap<string, readonly string[]>> {
     const digestsByDay = new Map<string, readonly string[]>();
+    // A query with BETWEEN also returns the day after the last.
     for (const day of [...days, ...days.slice(-1).map((last) => addDays(last, 1))]) {
-      const { digests, holds } = await this.#records.readDay(day);
-      digestsByDay.set(day, digests);
-      for (const digest of digests) this.#known.add(digest);
-      for (const hold of holds) {
-        this.#holds.set(hold.ref, hold);
-        this.#holdsByDigest.set(hold.digest, hold);
-      }
+      const digests = await this.#records.readDigests(day);
+      if (['pollAppointments', 'pollEncounters'].includes(this.#feed.name)) digestsByDay.set(day, digests);
+      for (const digest of digests) this.#digests.set(digest, 'absent');
     }
     return digestsByDay;
   }
 
-  /** @returns The number of rows of each day that has been read completely. */
-  async #readDays(days: readonly string[]): Promise<ReadonlyMap<string, number>> {
-    const counts = new Map<string, number>();
+  /** @returns The days for which the HIS has answered. */
+  async #readDays(days: readonly string[], sinceWallMs: number | undefined): Promise<readonly string[]> {
+    const readDays: string[] = [];
     for (const day of days) {
       try {
-        let count = 0;
-        for await (const answer of this.#source.list(periodOfDay(day, this.#context.timeZone))) {
-          count += answer.rows.length;
-          await this.#take(answer, day);
-        }
-        counts.set(day, count);
+        const query = { ...periodOfDay(day, this.#context.timeZone), ...present({ sinceWallMs }) };
+        for await (const answer of this.#source.list(query)) await this.#take(answer, day);
+        readDays.push(day);
       } catch (error) {
         if (!(error instanceof HisError)) throw error;
         this.#source.failure ??= new HisError(error.failure, `${day}: ${error.message}`);
         if (error.failure !== 'refused') break;
       }
     }
-    return counts;
+    return readDays;
   }
 
   async #take({ rows, askedWallMs }: Answer, day: string): Promise<void> {
-    const { keys, directory } = this.#parts;
-    const fresh: Row[] = [];
+    this.#source.isCutOff ||= rows.isPartial === true;
     for (const part of split(rows, ROWS_PER_READ)) {
-      fresh.push(...part.flatMap((row) => this.#findFresh(row, day) ?? []));
+      for (const row of part) this.#note(row, day, askedWallMs);
+      if (this.#waiting.length >= WAITING_MAX) await this.#store(this.#waiting.splice(0));
       // This process also answers for calls.
       await this.#context.clock.sleep(0);
     }
-    for (const part of split(fresh, ROWS_PER_READ)) {
-      const [stored, cards] = await Promise.all([
-        this.#records.read(part.map(({ ref }) => ref)),
-        directory.latest.findEach(part.map(({ patient }) => keys.patientRef(patient.id))),
-      ]);
-      const changes: Change[] = [];
-      for (const row of part) {
-        const change = await this.#findChange(
-          row,
-          stored.get(row.ref),
-          cards.get(keys.patientRef(row.patient.id)),
-          askedWallMs,
-        );
-        if (change !== undefined) changes.push(change);
-      }
-      await this.#records.apply(changes);
-    }
+    await this.#feed.pause();
   }
 
   /** Reads a row only if its digest is new, which keeps an idle round cheap. */
-  #findFresh(row: PolledRow, askedDay: string): Row | undefined {
+  #note(row: PolledRow, askedDay: string, askedWallMs: number): void {
     const { keys, writer } = this.#parts;
     const { skipped } = this.#source;
     const digest = keys.hash('polled', this.#feed.generation, row.describe());
-    if (this.#seen.has(digest)) return undefined;
-    this.#seen.add(digest);
-    if (this.#known.has(digest) || skipped.get(digest) === 'ignored') return undefined;
-    const hold = this.#holdsByDigest.get(digest);
-    if (hold !== undefined && hold.decision !== 'apply') {
-      this.#replaced.add(hold.storedDigest);
-      return undefined;
+    const state = this.#digests.get(digest);
+    if (state === 'seen') return;
+    this.#digests.set(digest, 'seen');
+    this.#rowCount += 1;
+    const isCounted = skipped.get(digest) === 'unusable';
+    if (isCounted) this.#unusableCount += 1;
+    if (state !== undefined || skipped.get(digest) === 'ignored') return;
+    const read = isCounted ? undefined : row.read();
+    const { id, events } = read === undefined ? row.readDoubt() : { id: undefined, events: read };
+    if (read === undefined) {
+      if (!isCounted) this.#unusableCount += 1;
+      skipped.set(digest, 'unusable');
+      // Only an appointment has a state for doubt. Any other record might be taken for a deleted one.
+      this.#hasNameless ||= id === undefined || this.#feed.name !== 'pollAppointments';
     }
-    const events = skipped.get(digest) === 'unusable' ? undefined : row.read();
-    if (events === undefined) {
-      this.#unusableIds.add(row.findId());
-      this.#unusableCount += 1;
-    }
-    const [owner, item] = events ?? [];
+    const [owner, item] = events;
+    const key = this.#findKey(item?.kind === 'appointment' ? item.appointment.id : id);
     if (owner?.kind !== 'patient' || item?.kind === 'patient' || item?.kind === 'merge') {
-      skipped.set(digest, events === undefined ? 'unusable' : 'ignored');
-      return undefined;
+      if (read !== undefined) skipped.set(digest, 'ignored');
+      if (key !== null) this.#unreadable.push(this.#count({ key, digest, askedWallMs }, key));
+      return;
     }
     const ref = item === undefined ? keys.patientRef(owner.patient.id) : writer.itemRef(item);
-    this.#versionCounts.set(ref, (this.#versionCounts.get(ref) ?? 0) + 1);
     const wallMs =
       item?.kind === 'appointment'
         ? item.appointment.startWallMs
@@ -198,57 +184,177 @@ export class PollRound {
           ? item.encounter.endWallMs
           : undefined;
     const day = wallMs === undefined ? askedDay : dayOf(wallMs, this.#context.timeZone);
-    return { ref, digest, day, patient: owner.patient, item };
+    this.#waiting.push(
+      this.#count({ ref, key, digest, day, askedWallMs, patient: owner.patient, item }, key ?? ref),
+    );
   }
 
-  /** @returns What can be stored at once. */
+  #findKey(id: string | undefined): string | null {
+    const { name, link } = this.#feed;
+    return name === 'pollAppointments' && id !== undefined
+      ? this.#parts.keys.hash('polledAppointment', link.config.id, id)
+      : null;
+  }
+
+  #count<One>(row: One, keyOrRef: string): One {
+    this.#versionCounts.set(keyOrRef, (this.#versionCounts.get(keyOrRef) ?? 0) + 1);
+    return row;
+  }
+
+  /** @param isFinal No other row of the list is still to come. */
+  async #store(rows: readonly Row[], isFinal = false): Promise<void> {
+    const { keys, directory } = this.#parts;
+    for (const part of split(rows, ROWS_PER_READ)) {
+      const owners = part.flatMap(({ patient, item }) => (item ? keys.patientRef(patient.id) : []));
+      const [{ stored, items }, cards] = await Promise.all([
+        this.#records.read(
+          part.map(({ ref }) => ref),
+          part.flatMap(({ key }) => key ?? []),
+        ),
+        directory.latest.findEach(owners),
+      ]);
+      const changes: Change[] = [];
+      for (const row of part) {
+        const versions = stored.filter(
+          ({ ref, key }) => ref === row.ref || (key !== null && key === row.key),
+        );
+        const own = versions.find(({ ref }) => ref === row.ref);
+        if (own?.digest === row.digest) {
+          if (row.day > own.day)
+            changes.push({
+              ...own,
+              day: row.day,
+              events: [],
+              askedWallMs: row.askedWallMs,
+              isBaseline: false,
+            });
+        } else if (this.#isDoubled(row.key ?? row.ref, row.digest, versions))
+          changes.push(...this.#doubtDoubled(row, versions));
+        else if (!isFinal && versions.some(({ ref, digest }) => digest === markOf('doubled', ref)))
+          this.#onceDoubled.push(row);
+        else {
+          const card = row.item && cards.get(keys.patientRef(row.patient.id));
+          changes.push(...(await this.#findChange(row, versions, items.get(row.ref)?.item, card)));
+        }
+      }
+      await this.#records.apply(changes);
+    }
+  }
+
+  /** If two rows have one ID, neither is known to be the true one. Notes that the stored versions are not missing. */
+  #isDoubled(keyOrRef: string, digest: string, versions: readonly Stored[]): boolean {
+    const isStillListed = versions.some((one) => this.#digests.get(one.digest) === 'seen');
+    for (const one of versions)
+      if (this.#digests.get(one.digest) === 'absent') this.#digests.set(one.digest, 'replaced');
+    if (this.#versionCounts.get(keyOrRef) === 1 && !isStillListed) return false;
+    const { link, name } = this.#feed;
+    const { skipped } = this.#source;
+    if (!skipped.has(digest) && !versions.some((one) => one.digest === markOf('doubled', one.ref)))
+      this.#parts.counts.tallyOf(link.config.id)('entry', `${name}.id`);
+    if (!skipped.has(digest)) skipped.set(digest, 'doubled');
+    return true;
+  }
+
+  #doubtDoubled(row: Row, versions: readonly Stored[]): readonly Change[] {
+    const { patient, item, ...version } = row;
+    if (item?.kind !== 'appointment') return [];
+    const changes = versions.flatMap((one) => this.#doubt(one, 'doubled', markOf('doubled', one.ref), row));
+    if (versions.some(({ ref }) => ref === row.ref)) return changes;
+    const events = [
+      { kind: 'patient', patient, isSecondary: true },
+      { ...item, appointment: { ...item.appointment, ...unconfirmed('doubled') } },
+    ] as const;
+    return [...changes, { ...version, digest: markOf('doubled', row.ref), events, isBaseline: false }];
+  }
+
+  async #doubtUnreadable(): Promise<void> {
+    for (const part of split(this.#unreadable, ROWS_PER_READ)) {
+      const { stored } = await this.#records.read(
+        [],
+        part.flatMap(({ key }) => key ?? []),
+      );
+      const changes = part.flatMap((row) => {
+        const versions = stored.filter(({ key }) => key === row.key);
+        const isDoubled = this.#isDoubled(row.key ?? '', row.digest, versions);
+        return versions.flatMap((one) =>
+          isDoubled
+            ? this.#doubt(one, 'doubled', markOf('doubled', one.ref), row)
+            : this.#doubt(one, 'unreadable', row.digest, row),
+        );
+      });
+      await this.#records.apply(changes);
+    }
+  }
+
+  #doubt(stored: Stored, reason: 'doubled' | 'unreadable', digest: string, row: Fresh): readonly Change[] {
+    const { ref, key, day, indexed } = stored;
+    if (stored.digest === digest || indexed === undefined) return [];
+    const { item, patientId } = indexed;
+    const events = [
+      { kind: 'appointment', patientId, appointment: { id: item.id, ...unconfirmed(reason) } },
+    ] as const;
+    const askedWallMs = Math.max(row.askedWallMs, stored.wallMs);
+    return [{ ref, key, day, digest, events, askedWallMs, isBaseline: false }];
+  }
+
+  /** @param versions What earlier polls have stored of the record, under any patient. */
   async #findChange(
     row: Row,
-    stored: Stored | undefined,
+    versions: readonly Stored[],
+    item: StoredItem | undefined,
     card: Patient | undefined,
-    wallMs: number,
-  ): Promise<Change | undefined> {
-    const { ref, digest, day } = row;
-    const { polled, item } = stored ?? {};
-    const storedDigest = polled?.digest ?? '';
-    // After a step of the clock, the new version must still win against the last one.
-    const version = { ref, digest, day, askedWallMs: Math.max(wallMs, polled?.wallMs ?? 0) };
-    if (polled?.digest === digest)
-      return day > polled.day ? { ...version, events: [], isBaseline: false } : undefined;
-    this.#replaced.add(storedDigest);
-    if (this.#isListedTwice({ ...version, storedDigest })) return undefined;
+  ): Promise<readonly Change[]> {
+    const { ref, key, digest, day } = row;
+    const { generation, isFirst } = this.#feed;
     const isBaseline =
-      polled === undefined ? this.#feed.isFirst : polled.generation !== this.#feed.generation;
-    const events = await this.#findEvents(row, card, {
-      isIndexed: item !== undefined,
-      isBaseline,
-      wasEnded: item?.status === 'ended',
-    });
-    if (events === undefined) return undefined;
-    const change = { ...version, events, isBaseline: isBaseline && item !== undefined };
-    const kind =
-      row.item === undefined ? this.#findCardRisk(row.patient, card) : findRisk(row.item, item, wallMs);
-    const hold = this.#holds.get(ref);
-    if (kind === undefined || (hold?.decision === 'apply' && hold.digest === digest)) return change;
-    const isHeld = this.#risks.length >= CHANGES_MAX || (hold?.kind === kind && hold.decision !== 'apply');
-    this.#risks.push({ ref, digest, day, kind, storedDigest, change: isHeld ? undefined : change });
-    return undefined;
+      versions.length === 0 ? isFirst : versions.some((one) => one.generation !== generation);
+    const formers = versions.filter((one) => one.ref !== ref);
+    const { moves, continued } = this.#findMoves(row.item, formers);
+    const isIndexed = item !== undefined || moves.length > 0;
+    const state = { isIndexed, isBaseline, wasEnded: item?.status === 'ended' };
+    const events = await this.#findEvents({ ...row, item: continued }, card, state);
+    if (events === undefined) return [];
+    return [
+      {
+        ref,
+        key,
+        digest,
+        day,
+        events: [...events, ...moves],
+        // After a step of the clock, the new version must still win against the last one.
+        askedWallMs: Math.max(row.askedWallMs, ...versions.map(({ wallMs }) => wallMs)),
+        isBaseline: isBaseline && isIndexed,
+        formerRefs: formers.map((one) => one.ref),
+      },
+    ];
   }
 
-  #findCardRisk(stated: Patient, card: Patient | undefined): HoldKind | undefined {
-    const { keys } = this.#parts;
-    return card !== undefined && changesCard(stated, card, keys.isRegistered.bind(keys))
-      ? 'changed'
-      : undefined;
-  }
-
-  /** If two rows have one ID, neither is known to be the true one. */
-  #isListedTwice({ ref, digest, storedDigest }: Version & { readonly storedDigest: string }): boolean {
-    if (this.#versionCounts.get(ref) === 1 && !this.#seen.has(storedDigest)) return false;
-    const { link, name } = this.#feed;
-    if (!this.#source.skipped.has(digest)) this.#parts.counts.tallyOf(link.config.id)('entry', `${name}.id`);
-    this.#source.skipped.set(digest, 'twice');
-    return true;
+  /** An appointment that names another patient, as after a merge, leaves the first card and keeps its history. */
+  #findMoves(
+    event: ItemEvent | undefined,
+    formers: readonly Stored[],
+  ): { readonly moves: readonly HisEvent[]; readonly continued: ItemEvent | undefined } {
+    if (event?.kind !== 'appointment' || formers.length === 0) return { moves: [], continued: event };
+    const { clock, timeZone } = this.#context;
+    const todayWallMs = periodOfDay(dayOf(clock.wallMs(), timeZone), timeZone).fromWallMs;
+    const same = formers.flatMap(({ indexed }) =>
+      indexed && isSameAppointment(event.appointment, indexed.item, todayWallMs) ? indexed : [],
+    );
+    const [first] = same;
+    if (first === undefined) return { moves: [], continued: event };
+    const { bookedTime, assignment, startWallMs, formerPatientIds = [] } = first.item;
+    const history = {
+      ...present({ bookedTime, startWallMs }),
+      formerPatientIds: [...formerPatientIds, first.patientId],
+    };
+    return {
+      moves: same.map(({ item: { id }, patientId }) => ({
+        kind: 'appointment',
+        patientId,
+        appointment: { id, status: 'moved', movedTo: event.patientId },
+      })),
+      continued: { ...event, ...present({ assignment }), appointment: { ...history, ...event.appointment } },
+    };
   }
 
   /** @returns Undefined for a new record that must wait for its patient's number or date of birth. */
@@ -257,19 +363,23 @@ export class PollRound {
     card: Patient | undefined,
     state: Readonly<Record<'isIndexed' | 'isBaseline' | 'wasEnded', boolean>>,
   ): Promise<readonly HisEvent[] | undefined> {
-    const { directory, links } = this.#parts;
+    const { keys, directory, links } = this.#parts;
     if (item === undefined) return [directory.eventOf(patient)];
     const isLive = item.kind === 'encounter' && this.#isNews(item.encounter.endWallMs, state);
     // Follow-up verifies a patient by the date of birth, which a row of discharges lacks.
     const lacksBirthDate = isLive && card?.birthDate === undefined;
     const isContacted =
       item.kind === 'encounter' ||
-      (item.kind === 'appointment' && isUpcoming(item.appointment, this.#context.clock.wallMs()));
+      (item.kind === 'appointment' &&
+        isPending(item.appointment) &&
+        (item.appointment.endWallMs ?? item.appointment.startWallMs ?? 0) > this.#context.clock.wallMs());
+    const given = item.kind === 'appointment' ? item.appointment.phones : patient.phones;
+    const phones = given?.some((one) => keys.isUsablePhone(one)) === true ? given : undefined;
     const found =
-      lacksBirthDate || (isContacted && this.#needsLookup(patient, card))
+      lacksBirthDate || (isContacted && this.#needsLookup({ ...patient, ...present({ phones }) }, card))
         ? await this.#source.findPatients(patient.id, links.findFor('patients'))
         : [];
-    const isIncomplete = lacksBirthDate || (patient.phones ?? card?.phones) === undefined;
+    const isIncomplete = lacksBirthDate || (phones ?? card?.phones) === undefined;
     if (found === undefined && !state.isIndexed && isIncomplete) {
       this.#hasDeferred = true;
       return undefined;
@@ -297,12 +407,5 @@ export class PollRound {
     if (directory.hasFeed || links.all.some(({ config }) => capabilitiesOf(config).includes('pollPatients')))
       return false;
     return !card.phones.some((one) => keys.isRegistered(one, stated.phones));
-  }
-
-  async #settleRisks(recentCount: number): Promise<void> {
-    const risks = this.#risks.filter((risk) => !this.#isListedTwice(risk));
-    const isMass = isMassChange(this.#feed.name, risks.length + recentCount, this.#known.size);
-    await this.#records.hold(risks.filter(({ change }) => isMass || change === undefined));
-    if (!isMass) await this.#records.apply(risks.flatMap(({ change }) => change ?? []));
   }
 }

@@ -3,9 +3,9 @@
  * after a failure at any point, the next round finds exactly the changes that are not stored.
  */
 import { isOperatingError } from '#cluster/base/errors.js';
-import type { HoldDecision } from '#cluster/contracts/his-review.js';
-import type { HoldKind, PollName } from '#cluster/schema/his-catalogue.js';
+import type { PollName } from '#cluster/schema/his-catalogue.js';
 import { openGenuine } from '#cluster/store/data-key-port.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { FeatureContext } from '../../../base/feature.js';
@@ -42,11 +42,16 @@ export interface Feed {
   readonly isFirst: boolean;
   /** When the site first polled this feed. */
   readonly startWallMs: number;
+  readonly cancelsByDeleting: boolean;
+  /** Is called between the steps of a round, and lets more urgent lists have their turn. */
+  readonly pause: () => Promise<void>;
 }
 
 export interface Version {
   readonly ref: string;
-  /** Empty for a record that the lists no longer have. */
+  /** Only for an appointment, which is its interface and its ID whichever patient it names. */
+  readonly key: string | null;
+  /** A row's digest or a `markOf`. Empty for a record that the lists no longer have, and that no longer matters. */
   readonly digest: string;
   readonly day: string;
 }
@@ -56,40 +61,41 @@ export interface Change extends Version {
   readonly askedWallMs: number;
   /** A first poll or another mapping has rewritten an indexed record. The HIS may not have changed it. */
   readonly isBaseline: boolean;
+  /** Its refs under the patients who no longer have it. */
+  readonly formerRefs?: readonly string[];
 }
 
-export interface Hold extends Version {
-  readonly kind: HoldKind;
-  readonly storedDigest: string;
-  readonly decision: HoldDecision | null;
+export interface Stored extends Version {
+  readonly generation: string;
+  readonly wallMs: number;
+  /** Undefined for a patient and a report, and for an item that is damaged or waits in the review list. */
+  readonly indexed: Indexed | undefined;
 }
 
-export interface Stored {
-  readonly polled: (Version & { readonly generation: string; readonly wallMs: number }) | undefined;
-  readonly item: StoredItem | undefined;
-  readonly patientId: string | undefined;
+interface Indexed {
+  readonly item: StoredItem;
+  readonly patientId: string;
 }
 
-const ROWS_PER_WRITE = 2000;
 export const ROWS_PER_READ = 200;
 const ATTEMPTS_MAX = 4;
 
 export const SET_CURSOR = 'INSERT OR REPLACE INTO his_cursors (feed, wall_ms) VALUES (?, ?)';
-export const NO_HOLD = 'hold_kind = NULL, hold_digest = NULL, hold_wall_ms = NULL, decision = NULL';
 const DIGESTS = `SELECT group_concat(digest) AS digests /* string | null */ FROM his_polled
   WHERE day = ? AND feed = ? AND digest <> ''`;
-const HOLDS = `SELECT ref, day, hold_kind AS kind, hold_digest AS digest, digest AS storedDigest, decision
-  FROM his_polled INDEXED BY his_polled_held WHERE hold_kind IS NOT NULL AND feed = ? AND day = ?`;
-const POLLED = `SELECT ref, digest, day, generation, wall_ms AS wallMs FROM his_polled WHERE ref IN (SELECT value FROM json_each(?))`;
+const POLLED = 'SELECT ref, record_key AS key, digest, day, generation, wall_ms AS wallMs FROM his_polled';
+const BY_KEYS = `${POLLED} WHERE ref IN ${LISTED} OR record_key IN ${LISTED}`;
+const BY_DIGESTS = `${POLLED} WHERE day = ? AND feed = ? AND digest IN ${LISTED}`;
 const ITEMS = `SELECT i.ref, json_remove(i.fields, '$.stated') AS fields /* string */, p.fields ->> 'id' AS patient_id /* string */
   FROM his_items i JOIN his_patients p ON p.ref = i.patient_ref
   WHERE i.ref IN (SELECT value FROM json_each(?)) AND +i.kind <> 'report'`;
-const PUT =
-  'INSERT OR REPLACE INTO his_polled (ref, feed, day, digest, generation, wall_ms) VALUES (?, ?, ?, ?, ?, ?)';
-const HOLD = `INSERT INTO his_polled (ref, feed, day, digest, generation, wall_ms, hold_kind, hold_digest, hold_wall_ms)
-  SELECT value ->> 0, ?, value ->> 1, '', '', 0, value ->> 2, value ->> 3, ? FROM json_each(?) WHERE true
-  ON CONFLICT DO UPDATE SET day = excluded.day, hold_kind = excluded.hold_kind, hold_digest = excluded.hold_digest,
-    hold_wall_ms = excluded.hold_wall_ms, decision = NULL`;
+const PUT = `INSERT OR REPLACE INTO his_polled (ref, record_key, feed, day, digest, generation, wall_ms)
+  VALUES (?, ?, ?, ?, ?, ?, ?)`;
+
+/** Stands in for the digest of a record that has no single row. No row has it, so any row is then read as a change. */
+export function markOf(state: 'missing' | 'doubled', ref: string): string {
+  return `${state} ${ref}`;
+}
 
 export function split<Item>(items: readonly Item[], size: number): readonly (readonly Item[])[] {
   return Array.from({ length: Math.ceil(items.length / size) }, (_, at) =>
@@ -108,44 +114,30 @@ export class PolledRecords {
     this.#feed = feed;
   }
 
-  async readDay(
-    day: string,
-  ): Promise<{ readonly digests: readonly string[]; readonly holds: readonly Hold[] }> {
-    const { store } = this.#context;
-    const { name } = this.#feed;
-    const [[row], holds] = await Promise.all([
-      store.read([DIGESTS, day, name]),
-      store.read([HOLDS, name, day]),
-    ]);
-    return { digests: row?.digests?.split(',') ?? [], holds: holds as readonly Hold[] };
+  async readDigests(day: string): Promise<readonly string[]> {
+    const [row] = await this.#context.store.read([DIGESTS, day, this.#feed.name]);
+    return row?.digests?.split(',') ?? [];
   }
 
-  /** Keyed by ref. A damaged item counts as absent. */
-  async read(refs: readonly string[]): Promise<ReadonlyMap<string, Stored>> {
-    const { store, dataKey } = this.#context;
-    const listed = JSON.stringify(refs);
-    const [polled, rows] = await Promise.all([store.read([POLLED, listed]), store.read([ITEMS, listed])]);
-    const items = openGenuine(rows, (row) => ({
-      ref: row.ref,
-      item: decryptFields(dataKey, 'his_items.fields', row) as StoredItem,
-      patientId: JSON.parse(dataKey.decrypt('his_patients.fields', row.patient_id)) as string,
-    }));
-    return new Map(
-      refs.map((ref) => {
-        const { item, patientId } = items.find((one) => one.ref === ref) ?? {};
-        return [ref, { polled: polled.find((one) => one.ref === ref), item, patientId }];
-      }),
-    );
+  /** Returns the records that have any of these refs or keys, and the items of those refs that no poll has stored. */
+  async read(
+    refs: readonly string[],
+    keys: readonly string[],
+  ): Promise<{ readonly stored: readonly Stored[]; readonly items: ReadonlyMap<string, Indexed> }> {
+    const polled = await this.#context.store.read([BY_KEYS, JSON.stringify(refs), JSON.stringify(keys)]);
+    const items = await this.#readItems([...refs, ...polled.map(({ ref }) => ref)]);
+    return { stored: polled.map((one) => ({ ...one, indexed: items.get(one.ref) })), items };
   }
 
   async readByDigests(day: string, digests: readonly string[]): Promise<readonly Stored[]> {
-    const rows = await this.#context.store.read([
-      `SELECT ref FROM his_polled WHERE day = ? AND feed = ? AND digest IN ${LISTED}`,
+    const polled = await this.#context.store.read([
+      BY_DIGESTS,
       day,
       this.#feed.name,
       JSON.stringify(digests),
     ]);
-    return [...(await this.read(rows.map(({ ref }) => ref))).values()];
+    const items = await this.#readItems(polled.map(({ ref }) => ref));
+    return polled.map((one) => ({ ...one, indexed: items.get(one.ref) }));
   }
 
   /** Uses transactions of its own, so that no caller's lookup queues behind a long list. */
@@ -159,22 +151,21 @@ export class PolledRecords {
       isCurrent: true,
     }));
     while (left.length > 0) left.splice(0, await this.#write(left.slice(0, ROWS_PER_READ)));
+    await this.#feed.pause();
   }
 
-  /** The smallest part goes first, so that what a failure leaves over is still a mass change. */
-  async hold(holds: readonly (Version & Pick<Hold, 'kind'>)[]): Promise<void> {
-    const { lease, name } = this.#feed;
-    for (const part of split(holds, ROWS_PER_WRITE).toReversed()) {
-      const rows = part.map(({ ref, day, kind, digest }) => [ref, day, kind, digest]);
-      await lease.write([[HOLD, name, Math.floor(this.#context.clock.wallMs()), JSON.stringify(rows)]]);
-    }
-  }
-
-  async release(refs: readonly string[]): Promise<void> {
-    for (const part of split(refs, ROWS_PER_WRITE))
-      await this.#feed.lease.write([
-        [`UPDATE his_polled SET ${NO_HOLD} WHERE ref IN ${LISTED}`, JSON.stringify(part)],
-      ]);
+  /** Keyed by ref. A damaged item counts as absent. */
+  async #readItems(refs: readonly string[]): Promise<ReadonlyMap<string, Indexed>> {
+    const { store, dataKey } = this.#context;
+    if (this.#feed.name === 'pollPatients') return new Map();
+    const read = (row: ResultRow<typeof ITEMS>): readonly [string, Indexed] => [
+      row.ref,
+      {
+        item: decryptFields(dataKey, 'his_items.fields', row) as StoredItem,
+        patientId: JSON.parse(dataKey.decrypt('his_patients.fields', row.patient_id)) as string,
+      },
+    ];
+    return new Map(openGenuine(await store.read([ITEMS, JSON.stringify(refs)]), read));
   }
 
   /** @returns How many of the changes have fitted into the transaction. */
@@ -183,12 +174,12 @@ export class PolledRecords {
     const { ingest } = this.#parts;
     const planned = await ingest.plan(batch);
     const statements = planned.flatMap((one): readonly Statement[] => {
-      const { ref, day, digest, askedWallMs } = one.submission.change;
+      const { ref, key, day, digest, askedWallMs, formerRefs = [] } = one.submission.change;
       return [
-        ...(one.result === 'failed' ? [this.#planReview(one, askedWallMs)] : one.statements),
-        digest === ''
-          ? ['DELETE FROM his_polled WHERE ref = ?', ref]
-          : [PUT, ref, name, day, digest, generation, askedWallMs],
+        ...one.statements,
+        ...(one.result === 'failed' ? [this.#planReview(one, askedWallMs)] : []),
+        ...formerRefs.map((former): Statement => ['DELETE FROM his_polled WHERE ref = ?', former]),
+        [PUT, ref, key, name, day, digest, generation, askedWallMs],
       ];
     });
     // Patients are not told by themselves of a change up to this time.

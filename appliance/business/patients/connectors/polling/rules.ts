@@ -1,26 +1,27 @@
-/** Which days are polled, and which changes wait for a person. Pure. */
+/** Which days are polled, and what it means that a list lacks a record or has it under another patient. Pure. */
 import { addDays, dayOf, periodOf } from '#cluster/base/calendar.js';
-import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
-import type { Appointment, Encounter, Patient } from '#cluster/contracts/patient.js';
-import { lastArrivalOf } from '#cluster/rules/appointments/model/visit-time.js';
-import { DAYS_AHEAD, type HoldKind, type PollName } from '#cluster/schema/his-catalogue.js';
-import type { HisEvent, Period } from '../his-adapter.js';
-import { isOpen } from '../records.js';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
+import type { Appointment, Encounter } from '#cluster/contracts/patient.js';
+import type { Assignment, VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
+import { DAYS_AHEAD, type PollName } from '#cluster/schema/his-catalogue.js';
+import { isPending, type StoredStatus } from '../../patient-index/stored-status.js';
+import type { Period } from '../his-adapter.js';
 
 /** What the index has of an appointment or an encounter. */
-export type StoredItem = Partial<Omit<Appointment, 'status'>> & {
-  readonly id: string;
-  readonly status?: Appointment['status'] | Encounter['status'];
-};
+export type StoredItem = Partial<Omit<Appointment, 'status'>> &
+  Omit<StoredStatus, 'status'> & {
+    readonly id: string;
+    readonly status?: StoredStatus['status'] | Encounter['status'];
+    readonly bookedTime?: VisitTime;
+    readonly assignment?: Assignment;
+  };
 
 export const NEAR_DAYS = 14;
 /** A discharge is often entered or coded days later, and a report may be withdrawn. */
 const DAYS_BACK = { pollPatients: 1, pollEncounters: 14, pollReports: 7 };
 const CATCH_UP_DAYS_MAX = 30;
-/** More than a doctor's whole day, so that the cancellation of one clinic passes. */
-export const CHANGES_MAX = 100;
-const FEW = 20;
-const MISSING_SHARE_MAX = 0.2;
+/** Older discharges may simply have left a view of recent ones. */
+const REVOCABLE_MS = DAY_MS;
 
 export function periodOfDay(day: string, zone: string): Period {
   const { from, to } = periodOf([day, day], zone);
@@ -66,75 +67,40 @@ export function listPastDays(
   return Array.from({ length }, (_, index) => addDays(doneDay, -1 - index));
 }
 
-export function isUpcoming({ status, startWallMs = 0, ...item }: StoredItem, nowWallMs: number): boolean {
-  return (
-    (status === 'booked' || status === 'confirmed') && lastArrivalOf({ ...item, startWallMs }) > nowWallMs
-  );
+/** Whether somebody still relies on a record that its list no longer has. */
+export function isMissed(item: StoredItem, cancelsByDeleting: boolean, nowWallMs: number): boolean {
+  // A discharge has no state for doubt.
+  if (item.status === 'ended') return cancelsByDeleting && (item.endWallMs ?? 0) > nowWallMs - REVOCABLE_MS;
+  // A list of waiting patients loses each one who arrives.
+  return isPending(item) && (item.startWallMs ?? 0) > nowWallMs;
 }
 
-const replaces = (stated: unknown, stored: unknown): boolean =>
-  stated !== undefined && (stored ?? '') !== '' && stated !== stored;
+/** Whether a record that a second round lacks counts as cancelled. Otherwise it stays unconfirmed. */
+export function isDeleted(facts: {
+  readonly cancelsByDeleting: boolean;
+  /** Every day was read, none was cut off, and each row had an ID. */
+  readonly isRoundWhole: boolean;
+  /** The patient's own list has an appointment that has moved beyond the polled days. */
+  readonly ownList: 'unmapped' | 'lacks' | 'unknown';
+}): boolean {
+  return facts.cancelsByDeleting && facts.isRoundWhole && facts.ownList !== 'unknown';
+}
 
-function findAppointmentRisk(
-  stated: Partial<Appointment>,
+/**
+ * Whether a row continues the appointment that another patient has under its ID. Some systems give the ID of a closed or
+ * past appointment to a new one.
+ */
+export function isSameAppointment(
+  stated: Pick<StoredItem, 'status' | 'startWallMs'>,
   stored: StoredItem,
-  nowWallMs: number,
-): HoldKind | undefined {
-  const { status = 'booked', startWallMs = 0, endWallMs = 0 } = stated;
-  const storedWallMs = stored.startWallMs ?? 0;
-  if (!isUpcoming(stored, nowWallMs)) return undefined;
-  // Hundreds of patients check in within minutes each morning.
-  if (status === 'fulfilled' && storedWallMs < nowWallMs + 12 * HOUR_MS) return undefined;
-  if (!isOpen({ status })) return 'cancelled';
-  const isMoved =
-    (startWallMs !== storedWallMs && !(startWallMs < storedWallMs && storedWallMs < endWallMs)) ||
-    replaces(stated.department?.code, stored.department?.code) ||
-    replaces(stated.doctor, stored.doctor) ||
-    replaces(stated.location, stored.location);
-  return isMoved ? 'changed' : undefined;
-}
-
-/** Returns how an event takes back what a patient may rely on. A new record never does. */
-export function findRisk(
-  event: HisEvent,
-  stored: StoredItem | undefined,
-  nowWallMs: number,
-): HoldKind | undefined {
-  if (stored === undefined) return undefined;
-  if (event.kind === 'appointment') return findAppointmentRisk(event.appointment, stored, nowWallMs);
-  if (event.kind !== 'encounter' || stored.status !== 'ended') return undefined;
-  if (event.encounter.status !== 'ended') return 'cancelled';
-  return replaces(event.encounter.endWallMs, stored.endWallMs) ? 'changed' : undefined;
-}
-
-/** @param isAmong Whether a number is one of the written ones. */
-export function changesCard(
-  stated: Patient,
-  card: Patient,
-  isAmong: (number: string, phones: readonly string[]) => boolean,
+  todayWallMs: number,
 ): boolean {
-  const { phones, isDeceased } = stated;
-  return (
-    (isDeceased !== undefined && isDeceased !== (card.isDeceased ?? false)) ||
-    (['name', 'birthDate', 'idNumber'] as const).some((name) => replaces(stated[name], card[name])) ||
-    (phones !== undefined && (card.phones ?? []).some((one) => isAmong(one, [one]) && !isAmong(one, phones)))
-  );
+  if (stored.status === 'moved' || (stored.startWallMs ?? 0) < todayWallMs) return false;
+  return isPending(stored) || stored.status === 'deleted' || stored.status === stated.status;
 }
 
-/** The lists of patients have only those who have changed, so a share of them says nothing. */
-export function isMassChange(feed: PollName, count: number, knownCount: number): boolean {
-  return count > CHANGES_MAX || (feed !== 'pollPatients' && count >= FEW && count > knownCount / 2);
+/** @param waitedMs Since the last round that read the list to its end. */
+export function isLate(feed: PollName, waitedMs: number, intervalMs: number): boolean {
+  // Any other list may rest for five minutes, and gives way to the appointments.
+  return waitedMs > intervalMs + (feed === 'pollAppointments' ? 2 : 10) * MINUTE_MS;
 }
-
-/** Whether the list of a day may lack records that the HIS still has. */
-export function isListInDoubt(
-  day: Readonly<Record<'listed' | 'known' | 'missing', number>>,
-  missingOnAllDays: number,
-): boolean {
-  return (
-    day.listed === 0 || missingOnAllDays > FEW || day.missing > Math.max(1, day.known * MISSING_SHARE_MAX)
-  );
-}
-
-/** A service that returns only its first page drops one record for each new one. */
-export const isPageSize = (count: number): boolean => count % (count < 50 ? 10 : 50) === 0;

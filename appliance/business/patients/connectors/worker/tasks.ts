@@ -1,11 +1,12 @@
 /** What a worker thread can do. The code for a kind of interface is loaded when it is first needed. */
 import { POLL_NAMES } from '#cluster/schema/his-catalogue.js';
 import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
-import type { AdapterContext, Exchange, HisAdapter, PolledRow } from '../his-adapter.js';
+import type { AdapterContext, Exchange, HisAdapter, Listed, PolledRow } from '../his-adapter.js';
 import type { FrameInput } from '../hl7/read-frame.js';
 import { loadAdapter } from '../load-adapter.js';
 import type { PushedInput } from '../mapped/pushed-message.js';
 import type { SampleInput } from '../mapped/sample.js';
+import { mapListed } from '../read-each.js';
 import type { FileInput } from '../read-file.js';
 import { checkSize, ROWS, SLOTS, SMALL } from './check-size.js';
 
@@ -56,7 +57,7 @@ export const TASKS = {
     if (!POLL_NAMES.some((poll) => poll === name))
       return checkSize(result, name === 'listSlots' ? SLOTS : SMALL);
     return checkSize(
-      (result as readonly PolledRow[]).map((row) => row.describe()),
+      mapListed(result as Listed<PolledRow>, (row) => row.describe()),
       ROWS,
     );
   },

@@ -10,7 +10,6 @@ import { describeRefusal } from '../../connectors/hl7/refusals.js';
 import type { CopyOf } from '../../../base/settings.js';
 import type { storedInterfaces } from '../../connectors/interfaces/stored-interfaces.js';
 import type { MessageLog } from '../../connectors/interfaces/message-log.js';
-import { decideHeldChanges, listHeldChanges } from '../../connectors/polling/held-changes.js';
 import type { LoadedFiles } from '../bulk/loaded-files.js';
 import type { IndexIngest, Submission } from '../index-ingest.js';
 import type { IndexKeys } from '../index-keys.js';
@@ -69,11 +68,7 @@ export class ReviewList {
   get handlers(): Omit<Handlers<HisReviewContract>, 'inputCounts'> {
     const { store, clock } = this.#context;
     return {
-      reviews: async () => ({ ...(await this.table.list()), heldChanges: await listHeldChanges(store) }),
-      decideHeldChanges: async ({ decision, ...seen }) => {
-        await decideHeldChanges(store, seen, decision);
-        return { done: true };
-      },
+      reviews: () => this.table.list(),
       reviewContent: async ({ id }) => (await this.table.get(id)).content,
       resolveReview: (decision) => this.#resolve(decision),
       discardReview: async ({ id }) => {

@@ -222,10 +222,10 @@ export function BookingStep({ view, ...step }: StepProps & { readonly view: Desk
           {patient.appointments.map((visit) => (
             <li key={visit.ref}>
               <VisitText visit={visit} hasClash={listClashes(visit, patient.appointments).length > 0} />
-              {view.canBook && view.canCancel && (
+              {view.canBook && view.canCancel && !visit.doubt && (
                 <SmallButton onClick={() => begin(undefined, visit)}>{t('desk.move')}</SmallButton>
               )}
-              {view.canCancel && (
+              {view.canCancel && !visit.doubt && (
                 <SmallButton onClick={() => begin({ kind: 'cancel', visit })}>{t('desk.cancel')}</SmallButton>
               )}
             </li>

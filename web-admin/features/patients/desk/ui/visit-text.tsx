@@ -6,6 +6,7 @@ import { numberText } from '#cluster/base/formats.ts';
 import { isClash, wordVisitTime, type VisitTime } from '#cluster/rules/appointments/model/visit-time.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { DoubtText } from '../../screen-pop/ui/doubt-text.tsx';
 
 /** Returns a formatter for times such as `03-12 Fri 08:30` and `03-12 Fri 08:00-12:00`. Callers think in days of the week. */
 export function useVisitTime(): (visit: VisitTime) => string {
@@ -51,8 +52,10 @@ export function VisitText({
     <span className="desk-visit-text">
       <time>{timeOf(visit)}</time>
       {visit.isClinicCancelled === true && <Tag color="red">{t('desk.clinicCancelled')}</Tag>}
+      {visit.doubt && <Tag color="gold">{t('appointmentStatus.unconfirmed')}</Tag>}
       {hasClash && <Tag color="orange">{t('desk.clash')}</Tag>}
       <span className="desk-clinic">{detailsOf(visit)}</span>
+      {visit.doubt && <DoubtText doubt={visit.doubt} />}
     </span>
   );
 }

@@ -9,7 +9,6 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { FILE_HANDLERS } from '../model/roles.ts';
 import { BulkLoad } from './bulk-load.tsx';
 import { InterfaceList } from './interface-list.tsx';
-import { MassChanges } from './mass-changes.tsx';
 import { MessageLog } from './message-log.tsx';
 import { Outbox } from './outbox.tsx';
 import { REFRESH_MS } from './parts.tsx';
@@ -30,7 +29,6 @@ export default function InterfacesPage(): ReactNode {
       <p className="hint">
         {t('interfaces.help')} {site && t('interfaces.patients', { count: site.patientCount })}
       </p>
-      <MassChanges groups={reviews.data?.heldChanges ?? []} done={() => reviews.refetch()} />
       <Tabs
         defaultActiveKey={linked ?? 'list'}
         items={[

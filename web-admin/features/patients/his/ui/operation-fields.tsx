@@ -1,9 +1,11 @@
 /** A card for each operation of a mapped interface: its request, a sample, and the fields of the catalogue. */
-import { AutoComplete, Button, Card, Dropdown, Form, Input, InputNumber } from 'antd';
+import { AutoComplete, Button, Card, Dropdown, Form, Input, InputNumber, Switch } from 'antd';
 import { useState, type ReactNode } from 'react';
 import {
   DAYS_AHEAD,
+  DELETING_LISTS,
   fieldsOf,
+  hasTotal,
   INTERVAL_SECONDS,
   isList,
   OPERATIONS,
@@ -63,6 +65,7 @@ function OperationCard({ kind, syntax, index, name, remove }: CardProps): ReactN
         />
       )}
       {kind !== 'sql' && fields.length > 0 && <ConfigField row={row} name="itemsPath" />}
+      {hasTotal(kind, name) && <ConfigField row={row} name="totalPath" />}
       {isList(name) && <SampleRequest kind={kind} index={index} name={name} done={setSample} />}
       {sample && <SamplePaths sample={sample} />}
       {sample && <SampleRecords sample={sample} name={name} />}
@@ -115,6 +118,11 @@ function OperationCard({ kind, syntax, index, name, remove }: CardProps): ReactN
         {name === 'pollAppointments' && (
           <ConfigField row={row} name="daysAhead">
             <InputNumber precision={0} placeholder={String(DAYS_AHEAD)} />
+          </ConfigField>
+        )}
+        {DELETING_LISTS.includes(name) && (
+          <ConfigField row={row} name="cancelsByDeleting">
+            <Switch />
           </ConfigField>
         )}
       </div>

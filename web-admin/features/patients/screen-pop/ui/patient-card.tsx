@@ -12,11 +12,13 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { CardView, PatientSummary } from '../schemas.ts';
 import './screen-pop.css';
+import { DoubtText } from './doubt-text.tsx';
 
 const ROWS_SHOWN = 3;
 const COLOURS: Readonly<Record<string, string>> = {
   booked: 'cyan',
   confirmed: 'green',
+  unconfirmed: 'gold',
   final: 'green',
   corrected: 'orange',
   withdrawn: 'red',
@@ -127,8 +129,8 @@ export function PatientCard({ card, openReport, children }: PatientCardProps): R
       <PatientSection
         title={t('patient.appointments')}
         rows={inOrderOfInterest(appointments, nodeNowMs()).map(
-          ({ ref, startWallMs, endWallMs, queueNumber, department, doctor, status }) => (
-            <li key={ref}>
+          ({ ref, startWallMs, endWallMs, queueNumber, department, doctor, status, doubt }) => (
+            <li key={ref} style={doubt && { flexWrap: 'wrap' }}>
               <time>
                 {minute(startWallMs)}
                 {endWallMs !== undefined && `-${axisTimeText(endWallMs, zone)}`}
@@ -139,6 +141,7 @@ export function PatientCard({ card, openReport, children }: PatientCardProps): R
                   .join(' · ')}
               </span>
               <Tag color={COLOURS[status] ?? 'default'}>{codeText(t, 'appointmentStatus', status)}</Tag>
+              {doubt && <DoubtText doubt={doubt} />}
             </li>
           ),
         )}

@@ -108,6 +108,12 @@ cases(
     ],
     ['leave out a session that has ended', { appointments: [{ ...UNDER_WAY, endWallMs: NOW_MS - 1 }] }, []],
     ['leave out a cancelled one', { appointments: [{ status: 'cancelled' }] }, []],
+    [
+      'are left to an agent if one is unconfirmed',
+      { appointments: [{}, { status: 'unconfirmed' }] },
+      'unavailable',
+    ],
+    ['unless that one is over', { appointments: [{ status: 'unconfirmed', ...at(-1) }] }, []],
     ['are not "none" while the HIS is down', { appointments: [], isStale: true }, 'unavailable'],
   ],
 );

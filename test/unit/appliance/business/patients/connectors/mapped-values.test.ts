@@ -139,13 +139,19 @@ spec('mapped times', (it) => {
       translations: { period: 'AM=08:00-12:00' },
     });
     assert.equal(await adapter.listAppointments!(PATIENT, createExchange()), [
+      {
+        id: 'A1',
+        status: 'unconfirmed',
+        doubt: { reason: 'unknownStatus', sinceWallMs: 0 },
+        ...period('08:00', '12:00'),
+      },
       { id: 'A1', status: 'booked', ...period('08:00', '12:00') },
       { id: 'A1', status: 'booked', ...period('10:30', '11:00') },
     ]);
     const fields = [...starts.map(() => 'start'), 'status', 'period', 'end'];
     assert.equal(
       counted,
-      fields.map((field) => `entry listAppointments.${field}`),
+      fields.map((field) => `${field === 'status' ? 'field' : 'entry'} listAppointments.${field}`),
     );
   });
 });
@@ -298,16 +304,16 @@ spec('a mapped JSON service', (it) => {
       fields: same('id start status patientId patientPhones'),
     });
     const events = [
-      { kind: 'patient', patient: { id: 'P1', phones: [PHONE] }, isSecondary: true },
+      { kind: 'patient', patient: { id: 'P1' }, isSecondary: true },
       {
         kind: 'appointment',
         patientId: 'P1',
-        appointment: { id: 'A1', startWallMs: at('09:00'), status: 'booked' },
+        appointment: { id: 'A1', phones: [PHONE], startWallMs: at('09:00'), status: 'booked' },
       },
     ];
     const rows = await adapter.pollAppointments!(DAY, createExchange());
     assert.equal(
-      rows.map((one) => [one.findId(), one.read()]),
+      rows.map((one) => [one.readDoubt().id, one.read()]),
       [
         ['A1', undefined],
         ['A1', events],

@@ -123,7 +123,6 @@ spec('SOAP adapter', (it) => {
     for (const [attributes, expected] of [
       ['start="2027-03-02" status="1"', /start in the response has no time of day/],
       ['start="2027-02-30 09:30" status="1"', /start in the response is not a time/],
-      ['start="202703020930" status="5"', /unmapped code "5"/],
     ] as const) {
       row = `<row id="A1" ${attributes}/>`;
       assert.match(await outcomeOf(adapter.listAppointments!(PATIENT, createExchange())), expected);

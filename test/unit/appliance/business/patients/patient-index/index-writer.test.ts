@@ -11,7 +11,7 @@ import {
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { openTableContext } from '#test/support/business/table-context.js';
 import { cases } from '#test/support/cases.js';
-import { putRows, readLines } from '#test/support/store/test-tables.js';
+import { readLines } from '#test/support/store/test-tables.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 
 const WANG = { name: '王芳', birthDate: '1980-05-17', phones: ['13800138000'] };
@@ -223,19 +223,20 @@ cases(
 );
 
 cases(
-  'the appointments that an empty list leaves, and the removals that it notes',
-  async (spared: 'all' | 'polled' | undefined, t) => {
-    const polled = visit('A', { id: 'polled' });
-    const { context, keys, writer, listAppointments } = await open(t, visit('A'), polled);
+  'the appointments that the end of a list leaves, and the removals that it notes',
+  async ([kind, ids]: readonly ['only' | 'allBut', readonly string[]], t) => {
+    const { context, keys, writer, listAppointments } = await open(t, visit('A'), visit('A', { id: 'W' }));
     const { port } = context.store;
-    await putRows(port, 'his_polled', { ref: writer.itemRef(polled) });
-    await port.execute(writer.planListEnd('appointment', keys.patientRef('A'), [], NOW_MS + 1, spared), 1000);
+    const refs = ids.map((id) => keys.itemRef('appointment', 'A', id));
+    const removed = kind === 'only' ? { only: refs } : { allBut: refs };
+    await port.execute(writer.planListEnd('appointment', keys.patientRef('A'), NOW_MS + 1, removed), 1000);
     const left = (await listAppointments('A')).map(({ id }) => id).toSorted();
     return [...left, ...(await readLines(port, 'SELECT COUNT(*) FROM his_removals'))];
   },
   [
-    ['are none if it is whole', undefined, ['2']],
-    ['are all if it is partial', 'all', ['V', 'polled', '0']],
-    ['are those that a poll has seen', 'polled', ['polled', '1']],
+    ['are none if none is kept', ['allBut', []], ['2']],
+    ['are those that are kept', ['allBut', ['W']], ['W', '1']],
+    ['are all if none is named', ['only', []], ['V', 'W', '0']],
+    ['are those that are not named', ['only', ['W']], ['V', '1']],
   ],
 );

@@ -2,6 +2,7 @@ import { Deadline } from '#appliance/business/base/deadline.js';
 import { PatientDirectory } from '#appliance/business/patients/patient-index/patient-directory.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
+import type { Appointment } from '#cluster/contracts/patient.js';
 import { cases } from '#test/support/cases.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -104,27 +105,44 @@ interface Site {
   readonly isQueueBehind?: true;
   readonly isDown?: true;
   readonly adapter?: object;
+  /** The appointment in the index. */
+  readonly stored?: object;
 }
 
-function openSite({ configs = [], isPollBehind, isQueueBehind, isDown, adapter }: Site) {
+function openSite({ configs = [], isPollBehind, isQueueBehind, isDown, adapter, stored }: Site) {
   const clock = new FakeClock();
   const steps: unknown[] = [];
-  const asked = adapter && { config: { id: 'his' }, adapter, query: async (ask: () => unknown) => ask() };
+  const asked = adapter && {
+    config: { id: 'his' },
+    adapter,
+    query: async (ask: () => unknown) => ask(),
+    findOperation: () => undefined,
+  };
   const all = configs.map((config) => ({
     config,
     status: { health: isDown ? 'down' : 'up' },
     isCurrent: () => !isPollBehind,
   }));
   const directory = new PatientDirectory(
-    { clock, log, isServing: () => true } as never,
+    { clock, log, isServing: () => true, store: { read: async () => [{ ref: 'a' }] } } as never,
     {
       keys: { patientRef: String },
       links: { all, findFor: () => asked },
       queue: { overdue: isQueueBehind ? ['queue'] : [] },
-      writer: { planListEnd: (...values: unknown[]) => steps.push(values[4] ?? 'nothing') },
+      writer: {
+        planListEnd: (...values: Record<string, string[]>[]) =>
+          steps.push(
+            ...Object.values(values[3]!)
+              .flat()
+              .map((ref) => `removes ${ref}`),
+          ),
+      },
       ingest: {
-        submit: async ({ askedWallMs }: { askedWallMs?: number }) =>
-          steps.push(askedWallMs === clock.wallMs()),
+        submit: async (change: { askedWallMs?: number; events: { appointment: Partial<Appointment> }[] }) =>
+          steps.push(
+            ...change.events.flatMap((one) => one.appointment.doubt?.reason ?? []),
+            change.askedWallMs === clock.wallMs(),
+          ),
       },
       reviews: {
         submitOrHold: async (_type: string, message: unknown) =>
@@ -132,8 +150,13 @@ function openSite({ configs = [], isPollBehind, isQueueBehind, isDown, adapter }
       },
     } as never,
   );
+  const nowWallMs = clock.wallMs();
+  const item = { id: 'A', status: 'booked', startWallMs: nowWallMs + 1 };
+  const items = stored
+    ? [{ ref: 'a', item, changedWallMs: nowWallMs - 1, eventWallMs: nowWallMs - 70_000, ...stored }]
+    : [];
   for (const reader of [directory.replica, directory.latest])
-    Object.assign(reader, { listItems: async () => [] });
+    Object.assign(reader, { listItems: async () => items });
   return { directory, steps, deadline: new Deadline(clock, 1000) };
 }
 
@@ -168,17 +191,22 @@ const listing = (count: number, more: object = {}) => ({
 });
 
 cases(
-  'a list of appointments is dated by its request, and spares',
-  async (site: Site) => {
-    const { directory, steps, deadline } = openSite({ adapter: listing(200), ...site });
-    await directory.listItems(PATIENT, 'appointment', deadline);
+  'a list of appointments is dated by its request, and one that it lacks',
+  async ({ isInherited = false, ...site }: Site & { readonly isInherited?: boolean }) => {
+    const { directory, steps, deadline } = openSite({ adapter: listing(200), stored: {}, ...site });
+    const syncedWallMs = isInherited ? { appointment: new FakeClock().wallMs() } : {};
+    await directory.listItems({ ...(PATIENT as object), syncedWallMs } as never, 'appointment', deadline);
     return steps;
   },
   [
-    ['nothing if it is whole', {}, ['nothing', true]],
-    ['all if it was cut at 200', { adapter: listing(201) }, ['all', true]],
-    ['all if a record was unusable', { adapter: listing(1, { isPartial: true }) }, ['all', true]],
-    ['what a poll has seen', { configs: [mapped('pollAppointments')] }, ['polled', true]],
+    ['is missing if it is whole', {}, ['missing', true]],
+    ['is unreadable if it was cut at 200', { adapter: listing(201) }, ['unreadable', true]],
+    ['or if a record was unusable', { adapter: listing(1, { isPartial: true }) }, ['unreadable', true]],
+    ['is left to a poll that has seen it', { configs: [mapped('pollAppointments')] }, [true]],
+    ['stays if it was written since', { stored: { changedWallMs: Infinity } }, [true]],
+    ['stays if it has begun', { stored: { item: { id: 'A', startWallMs: 0 } } }, [true]],
+    ['is removed if release 1.3 has assumed whose it is', { isInherited: true }, ['removes a', true]],
+    ['but not by a partial list', { isInherited: true, adapter: listing(201) }, [true]],
   ],
 );
 

@@ -170,7 +170,6 @@ spec('FHIR as servers send it', (it) => {
 
   for (const [element, changes] of [
     ['Appointment.status', { status: undefined }],
-    ['Appointment.status', { status: 'rebooked' }],
     ['Appointment.id', { id: 'a'.repeat(66) }],
     ['Appointment.start', { start: '2027-03-02T09:30:00' }],
     ['Appointment.start', { start: '2027-02-30T09:30:00+08:00' }],
@@ -185,6 +184,15 @@ spec('FHIR as servers send it', (it) => {
         [['a1'], [element ? `entry ${element}` : 'owner listAppointments']],
       );
     });
+
+  it('has an appointment with an unknown status unconfirmed', async (t) => {
+    const { adapter, counted } = await open(t, [appointment([], { status: 'rebooked' })]);
+    const [found] = await adapter.listAppointments(PATIENT, createExchange());
+    assert.equal(
+      [found?.status, found?.doubt?.reason, counted],
+      ['unconfirmed', 'unknownStatus', ['field Appointment.status']],
+    );
+  });
 
   it('loses only the unusable patient, slot, report or prescription', async (t) => {
     const drug = { medicationCodeableConcept: { text: '呋塞米' } };

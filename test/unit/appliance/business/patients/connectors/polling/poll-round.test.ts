@@ -25,7 +25,8 @@ const TABLES = [
   'audit_inbox',
 ];
 const MIDNIGHT_MS = Date.UTC(2027, 0, 1);
-const PATIENT = { id: 'P', name: '王芳', phones: ['13800138000'] };
+const PATIENT = { id: 'P', name: '王芳' };
+const RECORD = { ...PATIENT, phones: ['13800138000'] };
 const VISIT = { id: 'A', status: 'booked', startWallMs: MIDNIGHT_MS + 10 * HOUR_MS };
 
 /** The rounds are an hour apart, from 01:00 on. Ordinarily, each lists one patient's appointment at 10:00. */
@@ -35,10 +36,7 @@ interface Round {
   /** What a query for the patient returns, or null if it fails. */
   readonly lookup?: object | null;
   readonly generation?: string;
-  /** The changes that the rounds before have held. */
-  readonly recentCount?: number;
-  /** A person's decision about all that is held, before the round. */
-  readonly decision?: 'apply' | 'dismiss';
+  readonly cancelsByDeleting?: true;
   readonly isDown?: true;
 }
 
@@ -66,13 +64,11 @@ async function poll(name: 'pollAppointments' | 'pollEncounters', rounds: readonl
   };
   const link = { config: { id: 'his' }, adapter: {}, countPolled: () => true };
   const lease = { write: (statements: Statement[]) => store.write(statements) };
-  const memory = { skipped: new Map(), missing: new Set() };
+  const memory = { skipped: new Map(), unlisted: new Set(), isCutOff: false };
   let isComplete = false;
   for (const [index, round] of rounds.entries()) {
-    const { rows = [{}], patient = PATIENT, lookup, generation = 'first', decision } = round;
+    const { rows = [{}], patient = PATIENT, lookup, generation = 'first', cancelsByDeleting = false } = round;
     time.wallMs += HOUR_MS;
-    if (decision)
-      await store.write([['UPDATE his_polled SET decision = ? WHERE hold_kind IS NOT NULL', decision]]);
     const listed = rows.map((row) => {
       const item =
         name === 'pollAppointments'
@@ -91,11 +87,19 @@ async function poll(name: 'pollAppointments' | 'pollEncounters', rounds: readonl
       },
       findPatients: async () => (lookup === null ? undefined : [lookup ?? []].flat()),
     });
-    const feed = { name, link, lease, generation, isFirst: index === 0, startWallMs: MIDNIGHT_MS + HOUR_MS };
+    const feed = {
+      name,
+      link,
+      lease,
+      generation,
+      isFirst: index === 0,
+      startWallMs: MIDNIGHT_MS + HOUR_MS,
+      cancelsByDeleting,
+      pause: async () => true,
+    };
     isComplete = await new PollRound(context, parts as never, feed as never, source as never).run(
       ['2027-01-01'],
       true,
-      round.recentCount ?? 0,
     );
   }
   return { isComplete, latest, port: store.port, indexed: await latest.find(keys.patientRef('P')) };
@@ -103,44 +107,32 @@ async function poll(name: 'pollAppointments' | 'pollEncounters', rounds: readonl
 
 const CANCELLED = { status: 'cancelled' };
 const CANCELS = { rows: [CANCELLED] };
-/** With the 19 that have just been held, this is a mass change. */
-const IN_MASS = { ...CANCELS, recentCount: 19 };
+const DELETES = { rows: [], cancelsByDeleting: true } as const;
 
 cases(
   'a polled appointment',
   async (rounds: readonly Round[], t) => {
     const { latest, port, indexed } = await poll('pollAppointments', rounds, t);
     const items = indexed ? await latest.listItems(indexed, 'appointment') : [];
-    const sql = `SELECT 'held as ' || hold_kind FROM his_polled WHERE hold_kind IS NOT NULL
-      UNION ALL SELECT feed FROM his_cursors UNION ALL SELECT 'review of ' || reason FROM his_reviews`;
-    return [...items.map(({ item }) => item.status), ...(await readLines(port, sql))].join(', ');
+    const sql = `SELECT feed FROM his_cursors UNION ALL SELECT 'review of ' || reason FROM his_reviews`;
+    return [
+      ...items.map(({ item }) => item.doubt?.reason ?? item.status),
+      ...(await readLines(port, sql)),
+    ].join(', ');
   },
   [
     ['is indexed', [{}], 'booked'],
-    ['is cancelled at once if few are', [{}, { ...CANCELS, recentCount: 18 }], 'cancelled'],
-    ['waits for a person in a mass change', [{}, IN_MASS], 'booked, held as cancelled'],
-    ['still waits in the next round', [{}, IN_MASS, CANCELS], 'booked, held as cancelled'],
-    [
-      'still waits if its row changes again',
-      [{}, IN_MASS, { rows: [{ ...CANCELLED, location: '1' }] }],
-      'booked, held as cancelled',
-    ],
-    ['changes once that person accepts it', [{}, IN_MASS, { ...IN_MASS, decision: 'apply' }], 'cancelled'],
-    [
-      'stays if that person ignores it',
-      [{}, IN_MASS, { ...CANCELS, decision: 'dismiss' }],
-      'booked, held as cancelled',
-    ],
-    ['is no longer held once the HIS has it back', [{}, IN_MASS, {}], 'booked'],
-    ['is not held if it is new', [{ recentCount: 999 }], 'booked'],
-    ['stays if it is listed twice', [{}, { rows: [{}, CANCELLED] }], 'booked'],
-    ['stays if it is listed in two new versions', [{}, { rows: [CANCELLED, { location: '1' }] }], 'booked'],
+    ['is cancelled at once', [{}, CANCELS], 'cancelled'],
+    ['is in doubt if it is listed twice', [{}, { rows: [{}, CANCELLED] }], 'doubled'],
+    ['also in two new versions', [{}, { rows: [CANCELLED, { location: '1' }] }], 'doubled'],
+    ['also if it is new', [{ rows: [{}, CANCELLED] }], 'doubled'],
+    ['is as the row that is left', [{}, { rows: [{}, CANCELLED] }, {}], 'booked'],
+    ['is missing if neither is left', [{}, { rows: [{}, CANCELLED] }, { rows: [] }], 'missing'],
     ['stays while the HIS is down', [{}, { isDown: true }, { isDown: true }], 'booked'],
-    [
-      'is held, not cancelled, if the list is empty twice',
-      [{}, { rows: [] }, { rows: [] }],
-      'booked, held as missing',
-    ],
+    ['is not cancelled if the list is empty twice', [{}, { rows: [] }, { rows: [] }], 'missing'],
+    ['unless the HIS deletes rows', [{}, DELETES, DELETES], 'cancelled'],
+    ['and then not at once', [{}, DELETES], 'missing'],
+    ['nor if it was back in between', [{}, DELETES, {}, DELETES], 'missing'],
     [
       'tells no patient of what another mapping has changed',
       [{}, { rows: [{ location: '1' }], generation: 'second' }],
@@ -150,17 +142,18 @@ cases(
     [
       'goes to the review list under another name',
       [{}, { ...CANCELS, patient: { ...PATIENT, name: '李强' } }],
-      'booked, review of name',
+      'unreadable, review of name',
     ],
   ],
 );
 
 const NAMELESS = { patient: { id: 'P' } };
-const REGISTERED = { ...NAMELESS, lookup: PATIENT };
+const REGISTERED = { ...NAMELESS, lookup: RECORD };
 const MOVED_HOUSE = { ...PATIENT, phones: ['13900139000'] };
+const GIVEN = { rows: [{ phones: MOVED_HOUSE.phones }] };
 
 cases(
-  "the number that a polled appointment's reminder would go to",
+  'the number on the card of a polled appointment',
   async (rounds: readonly Round[], t) => {
     const { indexed, isComplete } = await poll('pollAppointments', rounds, t);
     return isComplete
@@ -168,18 +161,15 @@ cases(
       : `later, ${indexed?.patient.id ?? 'not indexed'}`;
   },
   [
-    ["is the row's for a new patient", [{ lookup: MOVED_HOUSE }], '13800138000'],
+    ["is not the booking's", [GIVEN], 'none'],
+    ['is looked up if that is unusable', [{ ...REGISTERED, rows: [{ phones: ['无'] }] }], '13800138000'],
     ['is looked up if the row has none', [REGISTERED], '13800138000'],
     ['is waited for if that fails', [{ ...NAMELESS, lookup: null }], 'later, not indexed'],
-    ['is not looked up for a cancelled appointment', [{ ...NAMELESS, ...CANCELS, lookup: PATIENT }], 'none'],
-    [
-      "is not changed by a row once it is from the patient's own record",
-      [REGISTERED, { patient: MOVED_HOUSE }],
-      '13800138000',
-    ],
+    ['is not looked up for a cancelled appointment', [{ ...NAMELESS, ...CANCELS, lookup: RECORD }], 'none'],
+    ["is not changed by a row once it is from the patient's own record", [REGISTERED, GIVEN], '13800138000'],
     [
       "is changed by the patient's own record",
-      [REGISTERED, { patient: MOVED_HOUSE, lookup: MOVED_HOUSE }],
+      [REGISTERED, { ...GIVEN, lookup: MOVED_HOUSE }],
       '13900139000',
     ],
   ],
