@@ -25,7 +25,21 @@ const NUMBER = '13911113001';
 const TEXT = '请按时复诊';
 const WORDING = {
   signature: '示范医院',
-  templates: [{ id: 'visit', name: 'visit', text: TEXT, providerId: '1' }],
+  templates: [
+    { id: 'visit', name: 'visit', text: TEXT, providerId: '1' },
+    {
+      id: 'corrected',
+      name: 'corrected',
+      text: `预约信息有变更，请以本次通知为准：${TEXT}`,
+      providerId: '2',
+    },
+    {
+      id: 'moved',
+      name: 'moved',
+      text: `预约时间变更为{date}{time}，请以本次通知为准：${TEXT}`,
+      providerId: '3',
+    },
+  ],
 };
 const tencent = (Code: string) => ({ Response: { SendStatusSet: [{ Code, SerialNo: 'g' }] } });
 const REFUSALS: readonly (readonly [SmsGatewaySettings, refusal: object, success: object])[] = [
