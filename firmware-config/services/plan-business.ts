@@ -16,7 +16,11 @@ import {
 import type { ServiceSpec } from './service-spec.js';
 
 export const BUSINESS_USER = 'wardline-business';
-export const BUSINESS_FLAGS = ['--max-semi-space-size=8', '--v8-pool-size=1'];
+/**
+ * By default, each thread's heap may grow to four times its live size before it is collected. A first poll of 39,000 patients
+ * then peaks at 404 MiB instead of 215, and saves 3% of its CPU time.
+ */
+export const BUSINESS_FLAGS = ['--max-semi-space-size=8', '--v8-pool-size=1', '--heap-growing-percent=25'];
 
 export function planBusiness(node: NodeConfig): ServiceSpec {
   const { callsSocket, adminSocket, publicSocket } = businessFiles(node);
