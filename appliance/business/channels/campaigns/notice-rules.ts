@@ -95,8 +95,10 @@ export function decideTask(
   const believed = listBelieved(appointment, history, round);
   const expecting = believed.findLast(({ content }) => !content.isCancellation);
   if (status === 'unconfirmed') {
+    // A cancellation is in doubt too: the HIS may have taken it back before the row went missing.
+    const told = believed.at(-1);
     const isOver = nowWallMs - (doubt?.sinceWallMs ?? 0) >= GRACE_MS;
-    return expecting && { reason: isOver ? 'unconfirmed' : 'undecided', told: expecting };
+    return told && { reason: isOver ? 'unconfirmed' : 'undecided', told };
   }
   const differs = ({ content, channel }: Told): boolean =>
     content.isCancellation === true ||

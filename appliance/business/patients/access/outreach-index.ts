@@ -49,6 +49,8 @@ const WITH_CHANGED_APPOINTMENTS = `SELECT DISTINCT p.ref FROM his_items i INDEXE
   CROSS JOIN his_patients own ON own.ref = i.patient_ref
   CROSS JOIN his_patients p ON p.ref = COALESCE(own.merged_into, own.ref) OR p.merged_into = COALESCE(own.merged_into, own.ref)
   WHERE i.changed_wall_ms >= ? AND i.kind = 'appointment'`;
+const WITH_CHANGED_MOVES = `SELECT DISTINCT patient_ref FROM his_items INDEXED BY his_items_changed
+  WHERE changed_wall_ms >= ? AND kind = 'appointment' AND fields ->> 'formerPatientIds' IS NOT NULL`;
 const CHANGED_DAYS = `SELECT DISTINCT day FROM his_items INDEXED BY his_items_changed
   WHERE changed_wall_ms >= ? AND kind = 'appointment' AND day >= ?`;
 const BOOKED = "kind = 'appointment' AND fields ->> 'bookedTime' IS NOT NULL";
@@ -199,10 +201,18 @@ export class OutreachIndex {
     return rows.map((row) => row.patient_ref);
   }
 
-  /** Returns the refs of the patients whose appointments have changed since a time, and those of their merged records. */
+  /**
+   * Returns the refs of the patients whose appointments have changed since a time, those of their merged records, and those
+   * of the patients who have had one of their appointments before.
+   */
   async listWithChangedAppointments(sinceWallMs: number): Promise<readonly string[]> {
-    const rows = await this.#context.store.read([WITH_CHANGED_APPOINTMENTS, sinceWallMs]);
-    return rows.map(({ ref }) => ref);
+    const { store } = this.#context;
+    const refs = (await store.read([WITH_CHANGED_APPOINTMENTS, sinceWallMs])).map(({ ref }) => ref);
+    const moved = refs.length === 0 ? [] : await store.read([WITH_CHANGED_MOVES, sinceWallMs]);
+    for (const row of moved)
+      for (const { formerPatientIds = [] } of (await this.findSchedule(row.patient_ref))?.items ?? [])
+        refs.push(...formerPatientIds.map((id) => this.keys.patientRef(id)));
+    return [...new Set(refs)];
   }
 
   /** Returns the refs of the patients who have booked through Wardline: all with a coming visit, or those with a change since a time. */

@@ -309,7 +309,7 @@ export class PollRound {
     const isBaseline =
       versions.length === 0 ? isFirst : versions.some((one) => one.generation !== generation);
     const formers = versions.filter((one) => one.ref !== ref);
-    const { moves, continued } = this.#findMoves(row.item, formers);
+    const { moves, continued } = await this.#findMoves(row, formers);
     const isIndexed = item !== undefined || moves.length > 0;
     const state = { isIndexed, isBaseline, wasEnded: item?.status === 'ended' };
     const events = await this.#findEvents({ ...row, item: continued }, card, state);
@@ -330,16 +330,21 @@ export class PollRound {
   }
 
   /** An appointment that names another patient, as after a merge, leaves the first card and keeps its history. */
-  #findMoves(
-    event: ItemEvent | undefined,
+  async #findMoves(
+    { item: event, patient }: Row,
     formers: readonly Stored[],
-  ): { readonly moves: readonly HisEvent[]; readonly continued: ItemEvent | undefined } {
+  ): Promise<{ readonly moves: readonly HisEvent[]; readonly continued: ItemEvent | undefined }> {
     if (event?.kind !== 'appointment' || formers.length === 0) return { moves: [], continued: event };
     const { clock, timeZone } = this.#context;
     const todayWallMs = periodOfDay(dayOf(clock.wallMs(), timeZone), timeZone).fromWallMs;
-    const same = formers.flatMap(({ indexed }) =>
-      indexed && isSameAppointment(event.appointment, indexed.item, todayWallMs) ? indexed : [],
-    );
+    const { keys, directory } = this.#parts;
+    const held = formers.flatMap(({ indexed }) => indexed ?? []);
+    const cards = await directory.latest.findEach(held.map(({ patientId }) => keys.patientRef(patientId)));
+    const same = held.filter(({ item, patientId }) => {
+      const isSameName =
+        patient.name !== undefined && cards.get(keys.patientRef(patientId))?.name === patient.name;
+      return isSameAppointment(event.appointment, item, todayWallMs, isSameName);
+    });
     const [first] = same;
     if (first === undefined) return { moves: [], continued: event };
     const { bookedTime, assignment, startWallMs, formerPatientIds = [] } = first.item;

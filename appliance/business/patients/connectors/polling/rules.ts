@@ -89,14 +89,16 @@ export function isDeleted(facts: {
 /**
  * Whether a row continues the appointment that another patient has under its ID. Some systems give the ID of a closed or
  * past appointment to a new one.
+ * @param isSameName Whether both patients have one name, as after a merge. The patient may have been told of the cancellation.
  */
 export function isSameAppointment(
   stated: Pick<StoredItem, 'status' | 'startWallMs'>,
   stored: StoredItem,
   todayWallMs: number,
+  isSameName = false,
 ): boolean {
   if (stored.status === 'moved' || (stored.startWallMs ?? 0) < todayWallMs) return false;
-  return isPending(stored) || stored.status === 'deleted' || stored.status === stated.status;
+  return isSameName || isPending(stored) || stored.status === 'deleted' || stored.status === stated.status;
 }
 
 /** @param waitedMs Since the last round that read the list to its end. */

@@ -113,7 +113,7 @@ cases('the task for a patient', (given: Given) => decide(decideTask, given), [
     'unconfirmed 20',
   ],
   ['is none without a reminder', { doubtMs: GRACE_MS, first: told(at(20), WAITING) }, 'none'],
-  ['is none after a cancellation', { doubtMs: GRACE_MS, later: [CANCELLATION] }, 'none'],
+  ['is that after a cancellation too', { doubtMs: GRACE_MS, later: [CANCELLATION] }, 'unconfirmed 20'],
   ['is none once the time has passed', { doubtMs: GRACE_MS, first: told(at(0)) }, 'none'],
   [
     'is none if the patient has declined',

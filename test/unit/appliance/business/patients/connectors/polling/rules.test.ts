@@ -42,10 +42,14 @@ cases(
 
 cases(
   "a row continues another patient's appointment with its ID",
-  ([stored, status = 'booked']: readonly [Partial<StoredItem>, StoredItem['status']?]) =>
-    isSameAppointment({ status }, { ...STORED, ...stored }, NOW_MS),
+  ([stored, status = 'booked', isSameName]: readonly [
+    Partial<StoredItem>,
+    StoredItem['status']?,
+    boolean?,
+  ]) => isSameAppointment({ status }, { ...STORED, ...stored }, NOW_MS, isSameName),
   [
     ['if that one is booked', [{}], true],
+    ['if that one is cancelled, and the name is the same', [{ status: 'cancelled' }, 'booked', true], true],
     ['also with its cancellation', [{}, 'cancelled'], true],
     ['if that one is today', [{ startWallMs: NOW_MS }], true],
     ['not if that one is past', [{ startWallMs: NOW_MS - 1 }], false],
