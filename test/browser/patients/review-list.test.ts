@@ -7,6 +7,7 @@ import { Hl7Site } from '#test/support/his/hl7-site.js';
 import { pid } from '#test/support/his/hl7-text.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { untilStored, uploadFile } from '#test/support/his/load-file.js';
+import { approvePending } from '#test/support/panel/approve-pending.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -79,8 +80,18 @@ spec('hospital inputs in the panel', { deadlineMs: 120_000 }, (it, before) => {
       await page.locator('.ant-modal-close').click();
       await page.getByRole('tab').first().click();
     }
-    await click('Choose DEMO');
-    await click('OK');
+    const choose = async (): Promise<void> => {
+      await click('Choose DEMO');
+      await Promise.all([page.waitForResponse('**/api/his/interfaces'), click('OK')]);
+    };
+    await choose();
+    await page
+      .getByRole('alert')
+      .filter({ hasText: /approv/i })
+      .waitFor();
+    await shoot('authority-waits');
+    await approvePending(panel);
+    await choose();
     await page.getByText("The hospital's", { exact: true }).waitFor();
     await page.getByRole('tab').nth(1).click();
     await click('Replay all');
