@@ -59,8 +59,8 @@ function createParts(options: CallControlOptions): Parts {
     .add(wireIvr)
     .add(wireScreening)
     .add((live, created) => wireKeyTest(live, created, createParts))
-    .add(wireEmergencyOutcomes)
     .add(wireEmergencyFeed)
+    .add(wireEmergencyOutcomes)
     .add(wireEmergencies).parts;
   return parts;
 }

@@ -15,10 +15,27 @@ export type EmergencyReason = (typeof EMERGENCY_REASONS)[number];
 /** The outcomes that a user can choose. */
 export const STAFF_OUTCOMES = ['helped', 'referred', 'unreachable', 'notEmergency', 'nuisance'] as const;
 
+/** What the agent who has had an emergency call can say about it, with the disposition code for each (ADR 157). */
+const WORD_CODES = { helped: '991', notEmergency: '992', nuisance: '993' } as const;
+export type AgentWord = keyof typeof WORD_CODES;
+
+export function isAgentWord(outcome: string): outcome is AgentWord {
+  return Object.hasOwn(WORD_CODES, outcome);
+}
+
+/** A code that the hospital has put in its own list keeps the meaning that it has there. */
+export function listWordCodes(
+  dispositions: readonly { readonly code: string }[],
+): readonly { readonly word: AgentWord; readonly code: string }[] {
+  return Object.entries(WORD_CODES).flatMap(([word, code]) =>
+    isAgentWord(word) && dispositions.every((own) => own.code !== code) ? { word, code } : [],
+  );
+}
+
 /**
  * - conversation: a conversation with a person has ended normally.
- * - calledBack: the same, in a callback.
- * - endedByAgent: an agent has ended the call on purpose.
+ * - calledBack: the same, in a callback. Only release 1.3 has recorded this.
+ * - endedByAgent: a user of the panel has ended the call on purpose.
  * - withdrawn: a user has taken the escalation back.
  * - moved: the caller is in another call or at another node, with an entry of its own.
  */
@@ -64,6 +81,11 @@ export interface EncryptedEmergency extends NewEmergency {
 export interface EmergencyReport<Entry = EncryptedEmergency> {
   readonly entry: Entry;
   readonly closing?: Omit<EmergencyClosing, 'note'> | undefined;
+  /**
+   * The start of a call that has had a conversation or an agent's word. That also applies to the entries of the calls from
+   * this number which had ended by then.
+   */
+  readonly talkWallMs?: number | undefined;
 }
 
 /** An owner is an account ID, or this prefix and an agent ID: an agent with only a desk phone has no account. */

@@ -1,9 +1,10 @@
 /** Plans the writes to the list of emergencies, for call control and for the business services. Pure. */
-import type {
-  EmergencyClosing,
-  EmergencyReport,
-  EncryptedEmergency,
-  NewEmergency,
+import {
+  isAgentWord,
+  type EmergencyClosing,
+  type EmergencyReport,
+  type EncryptedEmergency,
+  type NewEmergency,
 } from '../schema/emergencies.js';
 import type { DataKeyPort } from './data-key-port.js';
 import type { Statement } from './store-port.js';
@@ -30,7 +31,7 @@ export function encryptEmergency(
 }
 
 const REOPEN = `UPDATE emergencies SET outcome = NULL, closed_wall_ms = NULL, owner = NULL, taken_wall_ms = NULL, note = NULL,
-  count = iif(id GLOB 'excess-*', 0, 1), changed_wall_ms = changed_wall_ms + 1, created_wall_ms = ?`;
+  has_talked = 0, count = iif(id GLOB 'excess-*', 0, 1), changed_wall_ms = changed_wall_ms + 1, created_wall_ms = ?`;
 const COLUMNS = `(id, channel, reason, department, contact_id, created_wall_ms, changed_wall_ms, invite_hash, phone_hash, phone, text)`;
 const FILL_IN = `ON CONFLICT (id) DO UPDATE SET department = excluded.department, count = count + (id GLOB 'excess-*'),
   reason = iif(reason IN ('emergency', 'rejected') AND excluded.reason <> 'rejected', reason, excluded.reason),
@@ -127,29 +128,35 @@ export function planCloseEmergency(
 /** An INVITE that has reached both nodes has two entries. The time limit is for a gateway that reuses Call-IDs. */
 const HAS_FINISHED_TWIN = `invite_hash = ? AND EXISTS (SELECT 1 FROM emergencies twin
   WHERE twin.invite_hash = emergencies.invite_hash AND twin.phone_hash IS emergencies.phone_hash
-    AND twin.outcome IN ('conversation', 'endedByAgent') AND twin.closed_wall_ms > emergencies.created_wall_ms
+    AND twin.outcome IN ('conversation', 'endedByAgent', 'helped', 'notEmergency', 'nuisance')
+    AND twin.closed_wall_ms > emergencies.created_wall_ms
     AND ABS(twin.created_wall_ms - emergencies.created_wall_ms) < 60000)`;
-/**
- * The queue merges the callbacks to a number into one, which keeps the earliest arrival. The entries whose own callbacks
- * it has replaced end with it. Any other entry with that number may be another person's, and stays open.
- */
-const IS_MERGED = `phone_hash = ? AND channel = 'call' AND EXISTS (SELECT 1 FROM queue_entries merged, queue_entries made
-    WHERE merged.call_id = emergencies.id AND made.call_id = ? AND +merged.state = 'done'
-      AND merged.arrived_wall_ms = made.arrived_wall_ms)
-  AND NOT EXISTS (SELECT 1 FROM queue_entries WHERE call_id = emergencies.id AND +state IN ('waiting', 'calling'))`;
+/** The earlier calls from a number. One that overlaps the later call was another person's, on another line. */
+const IS_EARLIER = `phone_hash = ? AND channel = 'call' AND created_wall_ms < ? AND NOT EXISTS (SELECT 1 FROM calls
+  WHERE call_id = emergencies.id AND (ended_wall_ms IS NULL OR ended_wall_ms > ?))`;
+const NOTE_TALK = `UPDATE emergencies SET has_talked = 1, changed_wall_ms = changed_wall_ms + 1
+  WHERE outcome IS NULL AND has_talked = 0 AND (id = ? AND created_wall_ms < ? OR ${IS_EARLIER})`;
+const GIVE_WAY = `UPDATE emergencies SET outcome = NULL WHERE id = ? AND created_wall_ms <= ? AND outcome = 'conversation'`;
 const ERASE_NUMBER = `UPDATE emergencies SET phone = NULL, phone_hash = NULL WHERE id = ? AND outcome = 'withdrawn'`;
 
 /** Plans a report of call control. Reports may arrive twice, and those of two nodes in any order. */
-export function planEmergencyReport({ entry, closing }: EmergencyReport): readonly Statement[] {
+export function planEmergencyReport({ entry, closing, talkWallMs }: EmergencyReport): readonly Statement[] {
   const { id, phoneHash = null, inviteHash } = entry;
   const statements = [...planOpenEncrypted(entry)];
+  if (talkWallMs !== undefined) {
+    const earlier = [phoneHash, Math.floor(talkWallMs), Math.ceil(talkWallMs)];
+    statements.push([NOTE_TALK, id, Math.floor(talkWallMs), ...earlier]);
+    // An entry that a user has taken is that user's to close. That is also how an agent says that it is another patient's.
+    if (closing !== undefined && isAgentWord(closing.outcome))
+      statements.push(planCloseWhere(closing, [`owner IS NULL AND ${IS_EARLIER}`, ...earlier]));
+  }
   if (closing !== undefined) {
     const latestWallMs = Math.max(closing.wallMs, entry.wallMs);
+    // The agent's word during wrap-up replaces what Wardline has concluded from the hang-up.
+    if (isAgentWord(closing.outcome)) statements.push([GIVE_WAY, id, latestWallMs]);
     statements.push(planCloseWhere(closing, ['id = ? AND created_wall_ms <= ?', id, latestWallMs]));
     // The number may be withheld, which only an emergency overrides (ADR 38).
     if (closing.outcome === 'withdrawn') statements.push([ERASE_NUMBER, id]);
-    if (closing.outcome === 'calledBack')
-      statements.push(planCloseWhere(closing, [IS_MERGED, phoneHash, id]));
   }
   if (inviteHash !== undefined)
     statements.push(

@@ -31,6 +31,8 @@ export interface PhoneRequestsOptions {
   readonly triggers: Pick<Triggers, 'hotKey'>;
   /** Executes a recording command on the seat's call and returns the prompt. */
   readonly commandRecording: (seatId: string, command: 'record' | 'pauseRecording') => string;
+  /** Applies a disposition code that is a word about an emergency, and returns the prompt; undefined for any other code. */
+  readonly enterWordCode: (seatId: string, code: string) => string | undefined;
   readonly phoneControl: () => {
     execute(seatId: string, command: PhoneCommand): string;
     cancelConsultation(seatId: string): void;
@@ -176,6 +178,8 @@ export class PhoneRequests {
     }
     if (command.kind === 'record' || command.kind === 'pauseRecording')
       return Promise.resolve(this.#options.commandRecording(seatId, command.kind));
-    return this.#options.seats.command(seatId, command);
+    const prompt =
+      command.kind === 'disposition' ? this.#options.enterWordCode(seatId, command.code) : undefined;
+    return prompt === undefined ? this.#options.seats.command(seatId, command) : Promise.resolve(prompt);
   }
 }

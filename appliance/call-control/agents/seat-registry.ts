@@ -375,6 +375,10 @@ export class SeatRegistry {
     return this.#seats.get(seatId)?.state.agentId;
   }
 
+  findLastCallId(seatId: string): string | undefined {
+    return this.#seats.get(seatId)?.state.lastCallId;
+  }
+
   /** Returns the departments of the seat's agent or, if the agent has none, of the seat. */
   departmentsOf(seatId: string): readonly string[] {
     const entry = this.#seats.get(seatId);

@@ -82,6 +82,9 @@ export class CallbackCalls {
 
   /** Requests a callback if the call was dropped or is an unanswered emergency. */
   onCallerGone(state: CallState, { cause, isLost }: LegEnded): void {
+    // The word is the outcome, and an emergency's callback counts against the attempts of its request.
+    if (isUrgent(state) && (state.word !== undefined || state.callback?.queuePosition.trigger !== undefined))
+      return;
     const isElsewhere = cause === 'sent elsewhere' || isOfferedByOtherNode(state);
     const isMissedEmergency = isUnansweredEmergency(state) && !isElsewhere;
     // A connected call has probably finished, and only its BYE was missed. That is not enough for an emergency (`onEnded`).
@@ -109,10 +112,11 @@ export class CallbackCalls {
     if (!this.#continuesInNewCall(state)) this.#options.callbacks.requestForRejectedCall(state, hasHungUp);
   }
 
-  /** Handles the end of any call. An answered emergency without an outcome is called back, however it has ended (ADR 89). */
+  /** Handles the end of any call. An answered emergency without an outcome is called back, unless this was its last callback. */
   onEnded(call: CallState): void {
     const { answeredWallMs, emergencyOutcome, consultation } = call;
     if (answeredWallMs === undefined || (emergencyOutcome ?? consultation) !== undefined) return;
+    if (call.callback?.isLast === true && call.callback.queuePosition.trigger !== undefined) return;
     const patient = findEmergencyLeg({ ...call, name: 'talking' });
     if (patient?.party.kind !== 'trunk' || this.awaitsEmergency(patient.party)) return;
     const state = { ...call, caller: patient, isEmergency: true };

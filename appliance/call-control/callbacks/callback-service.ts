@@ -8,7 +8,8 @@
  *       └─────────────────────────────────────────────────┘ ──► given up
  *
  * An emergency whose attempts are exhausted stays in the queue, without being dialled, until a user takes
- * responsibility for it. So does an abandoned one whose number the outbound rules forbid.
+ * responsibility for it. So does an abandoned one whose number the outbound rules forbid. After a conversation that may
+ * have been cut, an emergency has one attempt (ADR 157).
  *
  * Requests that outsiders can cause are limited in number (callback-limits.ts).
  *
@@ -127,11 +128,6 @@ function isPhoneResponse(status: number | undefined): boolean {
   return status !== undefined && status !== 408 && (status < 500 || status >= 600);
 }
 
-/** Whether the patient answered a callback and was then cut off or on hold, and so is waiting by the phone. */
-function wasInterrupted({ callback, supervision }: CallState): boolean {
-  return callback?.wasCutOff === true || supervision?.attendance === 'held';
-}
-
 export class CallbackService implements LegOwner {
   readonly #options: CallbackServiceOptions;
   readonly #log: Log;
@@ -186,6 +182,8 @@ export class CallbackService implements LegOwner {
       homeNodeId: state.homeNodeId,
       attempts: 0,
       dueWallMs: clock.wallMs() + (reason === 'requested' ? ORIGINAL_CALL_TIMEOUT_MS : 0),
+      ...(isUrgent(state) && hasTalked(state, clock.wallMs()) && { isLast: true }),
+      ...(isUrgent(state) && state.callback !== undefined && { attemptCallId: state.callId }),
     });
   }
 
@@ -489,13 +487,33 @@ export class CallbackService implements LegOwner {
       this.#onOriginalCallClosed(callId);
       return;
     }
-    const { entryId, queuePosition, number, trunkId, reason, ofCallId, attempts, status = 0 } = callback;
+    const {
+      entryId,
+      queuePosition,
+      number,
+      trunkId,
+      reason,
+      ofCallId,
+      attempts,
+      isLast,
+      status = 0,
+    } = callback;
     const isEmergency = queuePosition.trigger !== undefined;
     const retryMs = isEmergency ? EMERGENCY_RETRY_MS : RETRY_MS;
-    const dueWallMs = this.#options.clock.wallMs() + (wasInterrupted(call) ? 0 : retryMs);
-    const again = { number, trunkId, reason, ofCallId, homeNodeId, attempts, dueWallMs };
+    const dueWallMs = this.#options.clock.wallMs() + retryMs;
+    const again = {
+      number,
+      trunkId,
+      reason,
+      ofCallId,
+      homeNodeId,
+      attempts,
+      dueWallMs,
+      ...(isLast && { isLast }),
+      ...(isEmergency && { attemptCallId: callId }),
+    };
     if (this.#hasReached(call, callback)) this.#record({ entryId, queuePosition, callback: again }, 'done');
-    else if (attempts < ATTEMPTS_MAX && (isEmergency || !NO_SUCH_NUMBER.has(status)))
+    else if (attempts < (isLast === true ? 1 : ATTEMPTS_MAX) && (isEmergency || !NO_SUCH_NUMBER.has(status)))
       this.#add(entryId, queuePosition, again);
     else if (isEmergency) this.#add(entryId, queuePosition, { ...again, ...GIVEN_UP });
     else this.#record({ entryId, queuePosition, callback: again }, 'givenUp');
@@ -505,7 +523,7 @@ export class CallbackService implements LegOwner {
   #hasReached(call: CallState, { queuePosition, number }: CallbackRequest): boolean {
     if (call.endReason === 'transferred' || call.emergencyOutcome !== undefined) return true;
     if (call.answeredWallMs === undefined) return false;
-    // A conversation that was cut off gets a request of its own, with new attempts.
+    // A conversation that was cut off gets a request of its own (`CallbackCalls.onEnded`).
     return (
       queuePosition.trigger === undefined ||
       hasTalked(call, this.#options.clock.wallMs()) ||
@@ -678,7 +696,7 @@ export class CallbackService implements LegOwner {
 
   #openCall({ entryId, queuePosition, callback }: PendingCallback, seatId: string): CallState {
     const { nextCallId, newMediaCallId, clock } = this.#options;
-    const { homeNodeId, number, trunkId, reason, ofCallId, attempts } = callback;
+    const { homeNodeId, number, trunkId, reason, ofCallId, attempts, isLast } = callback;
     const callId = nextCallId();
     const opened = openCall(
       {
@@ -693,7 +711,16 @@ export class CallbackService implements LegOwner {
       },
       clock.wallMs(),
     );
-    const again = { entryId, queuePosition, number, trunkId, reason, ofCallId, attempts: attempts + 1 };
+    const again = {
+      entryId,
+      queuePosition,
+      number,
+      trunkId,
+      reason,
+      ofCallId,
+      attempts: attempts + 1,
+      ...(isLast && { isLast }),
+    };
     return { ...opened, departmentId: queuePosition.departmentId, callback: again };
   }
 

@@ -41,11 +41,11 @@ export class OutboxEmergencies {
   }
 
   /** Never waits. */
-  put({ entry, closing }: EmergencyReport<NewEmergency>): void {
+  put({ entry, ...end }: EmergencyReport<NewEmergency>): void {
     const { outbox, dataKey, liveCallIds, clock } = this.#options;
     const known = this.#recent.get(entry.id)?.report.entry;
     const reason = known?.reason === 'rejected' ? known.reason : entry.reason;
-    const report = { entry: encryptEmergency(dataKey, { ...entry, reason }), closing };
+    const report = { entry: encryptEmergency(dataKey, { ...entry, reason }), ...end };
     outbox.put({
       kind: 'emergency',
       data: report,

@@ -1,26 +1,45 @@
-/** The deliberate acts that finish an emergency: `##` on the phone that has the caller, or an outcome in the panel (ADR 89). */
+/**
+ * A person says how an emergency has ended (ADR 157): with keys during the call, with a disposition code during or after it,
+ * or with an outcome in the list of emergencies.
+ */
 import type { Clock } from '#cluster/base/clock.js';
+import { listWordCodes, type AgentWord } from '#cluster/schema/emergencies.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import type { Acd } from '../acd/acd.js';
+import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallbackService } from '../callbacks/callback-service.js';
 import type { CallEventMap, CallEvents } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { CallSession } from '../calls/call-session.js';
 import { findEmergencyLeg } from '../calls/model/call-attendance.js';
-import { findHelperLeg, isCallingBack } from '../calls/model/call-outcome.js';
-import type { CallState, Leg } from '../calls/model/call-types.js';
+import { findHelperLeg, listHelperLegs } from '../calls/model/call-outcome.js';
+import type { CallState, EmergencyOutcome, Leg } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import { findTieNodeId } from '../calls/model/tie-trunk.js';
+import type { Triggers } from '../routing/triggers.js';
+import type { EmergencyFeed } from './emergency-feed.js';
 
 export interface EmergencyClosingOptions {
+  readonly telephony: Pick<Telephony, 'dispositions'>;
   readonly events: CallEvents;
   readonly calls: Pick<CallRegistry, 'sessions'>;
   readonly acd: Pick<Acd, 'state'>;
   readonly callbacks: Pick<CallbackService, 'giveUp'>;
+  readonly seats: Pick<SeatRegistry, 'findLastCallId'>;
+  readonly triggers: Pick<Triggers, 'undo'>;
+  readonly feed: Pick<EmergencyFeed, 'close' | 'findEnded'>;
   /** Whether the call is being adopted and cannot be changed yet. */
   readonly isExpected: (callId: string) => boolean;
   readonly clock: Clock;
 }
 
+/** The word of each key that follows a `#`. */
+const WORD_KEYS: Readonly<Record<string, AgentWord>> = {
+  '1': 'helped',
+  '2': 'notEmergency',
+  '3': 'nuisance',
+  '#': 'nuisance',
+};
 const SECOND_KEY_MS = 3000;
 
 export class EmergencyClosing {
@@ -36,49 +55,107 @@ export class EmergencyClosing {
   /**
    * Applies a user's outcome to an emergency's call and callbacks on this node. Safe to repeat.
    * @param id The ID of a call, of a callback's queue entry, or of the call or conversation that the callback is for.
-   * @param endsCall Hangs up a caller who is on the line. Otherwise the outcome counts as evidence of the conversation, and
-   *   a caller who is waiting or on hold is not affected.
+   * @param endsCall Hangs up a caller who is on the line. Otherwise a caller who is waiting or on hold is not affected.
    * @returns Whether anything was closed.
    */
   close(id: string, endsCall: boolean): boolean {
-    const { calls, acd, callbacks, isExpected } = this.#options;
+    const { acd, callbacks, isExpected } = this.#options;
     let isClosed = false;
     for (const { callId, callback, emergency } of Object.values(acd.state.entries))
       if (emergency !== undefined && [callId, callback?.ofCallId].includes(id) && callbacks.giveUp(callId))
         isClosed = true;
-    for (const call of calls.sessions.values()) {
-      const { callId, callback } = call.state;
-      const isNamed = [callId, callback?.entryId, callback?.ofCallId].includes(id);
-      if (isNamed && !isExpected(callId) && closeCall(call, endsCall)) isClosed = true;
-    }
+    for (const call of this.#listCalls(id))
+      if (!isExpected(call.state.callId) && closeCall(call, endsCall)) isClosed = true;
     return isClosed;
+  }
+
+  /**
+   * Applies a disposition code to the emergency that the seat has, or has had last.
+   * @returns The prompt for the agent, or undefined if the code is no word. After `noCall` the partner is asked.
+   */
+  enterCode(seatId: string, code: string): 'dispositionOk' | 'noCall' | undefined {
+    const { telephony, calls, seats, isExpected } = this.#options;
+    const kind = listWordCodes(telephony.dispositions).find((one) => one.code === code)?.word;
+    if (kind === undefined) return undefined;
+    const word = { kind, by: { kind: 'seat', seatId } } as const;
+    const lastCallId = seats.findLastCallId(seatId) ?? '';
+    const call =
+      [...calls.sessions.values()].find(({ state }) =>
+        listHelperLegs(state).some((leg) => isAtSeat(leg, seatId)),
+      ) ?? calls.sessions.get(lastCallId);
+    if (call === undefined) return this.#sayAfterCall(lastCallId, word) ? 'dispositionOk' : 'noCall';
+    if (!this.#hasSay(call.state, seatId) || isExpected(call.state.callId)) return 'noCall';
+    this.#say(call, word);
+    return 'dispositionOk';
+  }
+
+  /** The agent may have hung up on a caller who is now ringing again. Once a colleague has the caller, the word is the colleague's. */
+  #hasSay(call: CallState, seatId: string): boolean {
+    const [own, helpers] = [findEmergencyLeg(call), listHelperLegs(call)];
+    const consultationCallId = call.transfer?.consultationCallId;
+    if (helpers.length > 0) return helpers.some((leg) => isAtSeat(leg, seatId));
+    if (own === undefined || isAtSeat(own, seatId)) return false;
+    return (
+      consultationCallId === undefined ||
+      this.#options.calls.sessions.get(consultationCallId)?.state.consultation?.seatId === seatId
+    );
+  }
+
+  #say(call: CallSession, word: EmergencyOutcome): void {
+    if (word.kind === 'nuisance' || findEmergencyLeg(call.state) === undefined) {
+      call.apply({ kind: 'emergencyClosed', word });
+      return;
+    }
+    call.apply({ kind: 'wordGiven', word });
+    if (word.kind === 'notEmergency') this.#options.triggers.undo(call.state.callId);
+  }
+
+  #sayAfterCall(callId: string, word: EmergencyOutcome): boolean {
+    const { acd, feed } = this.#options;
+    const ended = feed.findEnded(callId);
+    if (ended === undefined) return false;
+    const { id } = ended.entry;
+    const isAtPartner = Object.values(acd.state.entries).some(
+      ({ callback, mediaNode }) => callback?.ofCallId === id && mediaNode !== acd.state.node,
+    );
+    const isOnTheLine = this.#listCalls(id).some(({ state }) => findEmergencyLeg(state) !== undefined);
+    if (isAtPartner || isOnTheLine) return false;
+    // The first outcome stays, so the word must be reported before the end of a callback that is being dialled.
+    feed.close(ended, word);
+    this.close(id, false);
+    return true;
+  }
+
+  #listCalls(id: string): readonly CallSession[] {
+    return [...this.#options.calls.sessions.values()].filter(({ state: { callId, callback } }) =>
+      [callId, callback?.entryId, callback?.ofCallId].includes(id),
+    );
   }
 
   #onDigit({ call, legId, digit }: CallEventMap['dtmf']): void {
     const session = this.#options.calls.sessions.get(call.callId);
-    const leg = findClosingLeg(call);
-    if (session === undefined || leg?.legId !== legId) return;
+    const by = listHelperLegs(call).find((leg) => leg.legId === legId)?.party;
+    // Keys that come through a tie trunk are left to the node that has the agent.
+    if (session === undefined || by === undefined || findTieNodeId(by) !== undefined) return;
     const nowMs = this.#options.clock.monotonicMs();
-    if (digit !== '#') this.#firstKeyMs.delete(session);
-    else if (nowMs - (this.#firstKeyMs.get(session) ?? -Infinity) <= SECOND_KEY_MS)
-      session.apply({ kind: 'emergencyClosed', by: leg.party });
-    else this.#firstKeyMs.set(session, nowMs);
+    const isSecond = nowMs - (this.#firstKeyMs.get(session) ?? -Infinity) <= SECOND_KEY_MS;
+    const kind = isSecond ? WORD_KEYS[digit] : undefined;
+    this.#firstKeyMs.delete(session);
+    if (kind !== undefined) this.#say(session, { kind, by });
+    else if (digit === '#') this.#firstKeyMs.set(session, nowMs);
   }
+}
+
+function isAtSeat({ party }: Leg, seatId: string): boolean {
+  return party.kind === 'seat' && party.seatId === seatId;
 }
 
 function closeCall(call: CallSession, endsCall: boolean): boolean {
   const { state } = call;
   if (state.name === 'ended' || !isUrgent(state)) return false;
-  const helper = findHelperLeg(state);
-  if (endsCall || findEmergencyLeg(state) === undefined) call.apply({ kind: 'emergencyClosed' });
-  else if (helper === undefined) return false;
-  else call.apply({ kind: 'conversationConfirmed', legId: helper.legId });
+  const word = { kind: 'closed' } as const;
+  if (endsCall || findEmergencyLeg(state) === undefined) call.apply({ kind: 'emergencyClosed', word });
+  else if (findHelperLeg(state) === undefined) return false;
+  else call.apply({ kind: 'wordGiven', word });
   return true;
-}
-
-/** Keys that come through a tie trunk are left to the node that has the agent. */
-function findClosingLeg(call: CallState): Leg | undefined {
-  const isDialling = isUrgent(call) && call.name === 'waiting' && isCallingBack(call, call.caller.legId);
-  const leg = isDialling ? call.caller : findHelperLeg(call);
-  return leg !== undefined && findTieNodeId(leg.party) === undefined ? leg : undefined;
 }

@@ -7,6 +7,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import { every } from '#cluster/base/every.js';
 import {
   AGENT_OWNER,
+  isAgentWord,
   type EmergencyOutcome,
   type EmergencyReport,
   type NewEmergency,
@@ -14,7 +15,8 @@ import {
 import type { Acd } from '../acd/acd.js';
 import type { CallEvents } from '../calls/call-events.js';
 import { findEmergencyLeg } from '../calls/model/call-attendance.js';
-import type { CallState } from '../calls/model/call-types.js';
+import { hasTalked } from '../calls/model/call-outcome.js';
+import type { CallState, EmergencyOutcome as CallOutcome } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import { isOfferedByOtherNode } from '../calls/model/tie-trunk.js';
 
@@ -30,23 +32,33 @@ interface EmergencyFeedOptions {
 
 const CALLBACK_INTERVAL_MS = 2000;
 
-function findOutcome({
-  emergencyOutcome,
-  callback,
-  answeredWallMs,
-}: CallState): EmergencyOutcome | undefined {
-  if (emergencyOutcome === undefined) return undefined;
-  if (emergencyOutcome.kind === 'closed') return 'endedByAgent';
-  if (emergencyOutcome.kind === 'conversation') return callback === undefined ? 'conversation' : 'calledBack';
-  // A new call from the same number cancels a callback, but may be another person's.
-  return callback !== undefined && answeredWallMs === undefined ? undefined : 'moved';
+/** Far more than the seats, each of which can still speak of its last call. */
+const ENDED_MAX = 1000;
+
+type Report = EmergencyReport<NewEmergency>;
+
+function outcomeOf({ kind }: CallOutcome): EmergencyOutcome {
+  return kind === 'closed' ? 'endedByAgent' : kind;
+}
+
+/** Returns the outcome that closes the call's entry, if the call has ended with one or is no longer an emergency. */
+function findOutcome(call: CallState): CallOutcome | 'withdrawn' | undefined {
+  const { name, emergencyOutcome: outcome, word, callback, answeredWallMs } = call;
+  if (outcome === undefined) return name === 'ended' || isUrgent(call) ? undefined : (word ?? 'withdrawn');
+  if (callback === undefined) return outcome;
+  // Only the agent knows whether a callback has reached the patient or a mailbox.
+  if (outcome.kind === 'conversation') return undefined;
+  // A new call from the same number cancels a callback, and the agent of that call says whether it is the same patient.
+  return outcome.kind === 'moved' && answeredWallMs === undefined ? undefined : outcome;
 }
 
 export class EmergencyFeed {
   readonly #options: EmergencyFeedOptions;
   readonly #stopping = new AbortController();
   /** The last report about each live call, keyed by call ID. */
-  readonly #reports = new Map<string, EmergencyReport<NewEmergency>>();
+  readonly #reports = new Map<string, Report>();
+  /** The emergency calls that a person has had and that have ended, keyed by call ID, oldest first. */
+  readonly #ended = new Map<string, Report>();
   /** The entries whose callbacks were in the queue at the last look. */
   #calledBackIds: ReadonlySet<string> = new Set();
 
@@ -76,34 +88,70 @@ export class EmergencyFeed {
       this.#options.report({ entry: { ...this.#describe(call), reason: 'rejected' } });
   }
 
+  /** Returns what a word about an ended call applies to. After a takeover, the call is known from its waiting callback. */
+  findEnded(callId: string): Report | undefined {
+    const {
+      callback,
+      departmentId = '',
+      arrivedWallMs = 0,
+    } = Object.values(this.#options.acd.state.entries).find(
+      (one) =>
+        one.emergency !== undefined && [one.callback?.ofCallId, one.callback?.attemptCallId].includes(callId),
+    ) ?? {};
+    const entry = callback && this.#entryOf(callback.ofCallId, callback.number, departmentId, arrivedWallMs);
+    return this.#ended.get(callId) ?? (entry && { entry });
+  }
+
+  /** @param ended From `findEnded`. */
+  close(ended: Report, word: CallOutcome): void {
+    this.#options.report({ ...ended, closing: this.#closingOf(word) });
+  }
+
   #follow(call: CallState): void {
-    const next = this.#decide(call, this.#reports.get(call.callId));
-    if (next === undefined) return;
-    this.#reports.set(call.callId, next);
-    this.#options.report(next);
+    const { callId, name, answeredWallMs, callback, openedWallMs } = call;
+    const last = this.#reports.get(callId);
+    const next = this.#decide(call, last);
+    if (next !== undefined) {
+      this.#reports.set(callId, next);
+      this.#options.report(next);
+    }
+    const entry = (next ?? last)?.entry;
+    if (name !== 'ended' || entry === undefined || (answeredWallMs ?? callback) === undefined) return;
+    this.#ended.set(callId, { entry, talkWallMs: openedWallMs });
+    const [oldestId = ''] = this.#ended.keys();
+    if (this.#ended.size > ENDED_MAX) this.#ended.delete(oldestId);
   }
 
   /** Returns undefined if there is nothing new to report. */
-  #decide(call: CallState, last?: EmergencyReport<NewEmergency>): EmergencyReport<NewEmergency> | undefined {
+  #decide(call: CallState, last?: Report): Report | undefined {
     const isListed = isUrgent(call) && call.consultation === undefined && !isOfferedByOtherNode(call);
-    if (!isListed && last === undefined) return undefined;
+    if ((!isListed && last === undefined) || (call.name === 'ended' && last?.talkWallMs !== undefined))
+      return undefined;
     const wallMs = this.#options.clock.wallMs();
-    const isEnded = call.name === 'ended';
     if (last?.closing !== undefined) {
       const entry = { ...this.#describe(call), wallMs: Math.max(wallMs, last.closing.wallMs + 1) };
-      return isListed && !isEnded ? { entry } : undefined;
+      return isListed && call.name !== 'ended' ? { entry } : undefined;
     }
     const entry = last?.entry ?? this.#describe(call);
-    const outcome = findOutcome(call) ?? (isEnded || isUrgent(call) ? undefined : 'withdrawn');
-    if (outcome !== undefined) return { entry, closing: { outcome, by: this.#findHelper(call), wallMs } };
+    const end = this.#describeEnd(call);
+    if (end !== undefined) return { entry, ...end };
     const department = call.departmentId ?? entry.department;
     return last?.entry.department === department ? undefined : { entry: { ...entry, department } };
   }
 
-  #findHelper({ emergencyOutcome }: CallState): string | undefined {
-    const by = emergencyOutcome?.by;
-    const agentId = by?.kind === 'seat' ? this.#options.findAgentId(by.seatId) : undefined;
-    return agentId === undefined ? undefined : `${AGENT_OWNER}${agentId}`;
+  #describeEnd(call: CallState): Omit<Report, 'entry'> | undefined {
+    const [outcome, wallMs] = [findOutcome(call), this.#options.clock.wallMs()];
+    if (outcome === 'withdrawn') return { closing: { outcome, wallMs } };
+    const closing = outcome && this.#closingOf(outcome);
+    const hasTalk = isAgentWord(outcome?.kind ?? '') || (call.name === 'ended' && hasTalked(call, wallMs));
+    return hasTalk ? { closing, talkWallMs: call.openedWallMs } : closing && { closing };
+  }
+
+  #closingOf(outcome: CallOutcome): Report['closing'] {
+    const { findAgentId, clock } = this.#options;
+    const agentId = outcome.by?.kind === 'seat' ? findAgentId(outcome.by.seatId) : undefined;
+    const by = agentId === undefined ? undefined : `${AGENT_OWNER}${agentId}`;
+    return { outcome: outcomeOf(outcome), by, wallMs: clock.wallMs() };
   }
 
   /** The time comes from the call, so that a node which adopts it does not reopen an entry that is closed. */

@@ -100,9 +100,12 @@ export function wireEmergencyOutcomes(
     | 'callbacks'
     | 'calls'
     | 'destinations'
+    | 'emergencyFeed'
     | 'events'
     | 'legs'
     | 'recovery'
+    | 'seats'
+    | 'triggers'
     | 'trunkSelector'
   >,
 ): Pick<Parts, 'emergencyClosing' | 'dutyMobileTest'> {
@@ -113,7 +116,18 @@ export function wireEmergencyOutcomes(
   });
   const isExpected = recovery.isExpected.bind(recovery);
   return {
-    emergencyClosing: new EmergencyClosing({ events, calls, acd, callbacks, isExpected, clock }),
+    emergencyClosing: new EmergencyClosing({
+      telephony,
+      events,
+      calls,
+      acd,
+      callbacks,
+      seats: parts.seats,
+      triggers: parts.triggers,
+      feed: parts.emergencyFeed,
+      isExpected,
+      clock,
+    }),
     dutyMobileTest: new DutyMobileTest({
       node,
       telephony,

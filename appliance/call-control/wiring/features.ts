@@ -215,6 +215,7 @@ export function wirePhones(
     blf,
     triggers,
     commandRecording: (seatId, command) => later().recording.command(seatId, command),
+    enterWordCode: (seatId, code) => later().emergencyClosing.enterCode(seatId, code),
     phoneControl: () => later().phoneControl,
     legs,
     partner,

@@ -29,6 +29,10 @@ export const EMERGENCIES_TABLES = defineTables({
     'CREATE INDEX emergencies_invite ON emergencies (invite_hash)',
     ...trackChanges('emergencies'),
   ],
+  migrations: {
+    // Whether someone at the number has spoken with a person since the call.
+    71: ['ALTER TABLE emergencies ADD COLUMN has_talked INTEGER NOT NULL DEFAULT 0'],
+  },
   tables: {
     emergencies: {
       content: 'data',

@@ -3,7 +3,9 @@
  * guide's screenshots are left in artefacts/panel-shots.
  */
 import { join } from 'node:path';
+import { planOpenEmergency } from '#cluster/store/emergency-rows.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
@@ -14,7 +16,13 @@ import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { exampleSpeechStatus } from '#test/support/panel/example-speech.js';
 import { EMPTY_CONTROL, WALL_MS } from '#test/support/panel/open-panel.js';
-import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
+import {
+  callOf,
+  FAMILY_NUMBER,
+  prepareScreenPop,
+  seatOf,
+  talkingAt,
+} from '#test/support/panel/screen-pop-site.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -53,10 +61,12 @@ const COLLEAGUE_STATES = ['ready', 'talking', 'notReady', 'ready', 'wrapUp'];
 
 spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
   let pages: PagesBrowser;
+  let store: StorePort;
   let site: Awaited<ReturnType<typeof prepareScreenPop>>;
 
   before({ deadlineMs: DEADLINE_MS }, async (t) => {
     const { client: database } = await startRqlited(t);
+    store = database;
     await applyMigrations(database, { nowWallMs: 1, deadlineMs: DEADLINE_MS });
     const earlier = dataKey.encrypt('call_notes.text', '已预约周五心内科复诊。');
     const wallMs = WALL_MS - 3 * 86_400_000;
@@ -108,8 +118,20 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
       });
     });
     await site.show(calls, [seatOf('8001', { stateSinceWallMs: Date.now(), ...own }), ...colleagues]);
-    const { nodes, seats, queues, calls: shown } = seatViewOf(pages.panel.live.siteSnapshot(), '1001');
-    await pages.show({ nodes: nodes.slice(0, 1), seats, queues, calls: maskLiveCalls(shown, ['agent']) });
+    const {
+      nodes,
+      seats,
+      queues,
+      emergencies,
+      calls: shown,
+    } = seatViewOf(pages.panel.live.siteSnapshot(), '1001');
+    await pages.show({
+      nodes: nodes.slice(0, 1),
+      seats,
+      queues,
+      emergencies,
+      calls: maskLiveCalls(shown, ['agent']),
+    });
   }
 
   const call = (fields: object): object =>
@@ -321,4 +343,31 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
       await shoot('workspace-shortcuts');
       assert.equal(await findViolations(page), []);
     });
+
+  it("asks how an emergency has ended, also during wrap-up, and shows the number's open entry", async () => {
+    const { page, panel } = pages;
+    const button = (name: string) => page.getByRole('button', { name, exact: true });
+    const entry = {
+      id: 'c-0',
+      channel: 'call',
+      reason: 'emergency',
+      department: 'emergency',
+      phone: FAMILY_NUMBER,
+    } as const;
+    await store.execute(planOpenEmergency(dataKey, { ...entry, wallMs: WALL_MS - 60_000 }), DEADLINE_MS);
+    await page.keyboard.press('Escape');
+    await panel.tasks.find(({ name }) => name === 'open-emergencies')!.run();
+    await pages.setLanguage('zh');
+    await show({ ...TALKING, callId: 'c-2' }, callOf('c-2', { ...talkingAt('8001'), isEmergency: true }));
+    await page.getByText('您选择的结果将同时关闭该事件').waitFor();
+    await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/workspace-emergency.zh-CN.png') });
+    assert.equal(await findViolations(page), []);
+    await button('是另一位患者，保持未关闭').click();
+    await button('登记结果').waitFor();
+    await show({ state: 'wrapUp', callId: 'c-2' });
+    panel.answers.set('commandSeat', { outcome: 'dispositionOk' });
+    await button('已处理').focus();
+    assert.equal(await press('Enter'), { seat: 'seat-8001', command: 'disposition', numbers: ['991'] });
+    await button('已处理').waitFor({ state: 'detached' });
+  });
 });

@@ -85,8 +85,8 @@ spec('the list of emergencies', { deadlineMs: 120_000 }, (it, before) => {
     );
   });
 
-  it('closes the calls that a callback returns, but not when the callback is only answered', async (t) => {
-    const { sites, abandon, states, finish, outcomes } = await openListScene(t, store);
+  it("closes the calls that a callback returns only with the agent's word, since it may have reached a mailbox", async (t) => {
+    const { sites, abandon, states, finish, outcomes, alarms } = await openListScene(t, store);
     await abandon(PATIENT);
     await abandon(PATIENT);
     assert.equal(await states(), ['callback', 'callback']);
@@ -101,7 +101,13 @@ spec('the list of emergencies', { deadlineMs: 120_000 }, (it, before) => {
     await sites.clock.advance(3000);
     assert.equal(await states(), ['callback', 'callback']);
     await finish(await answerCallback('8003'));
-    assert.equal([await states(), await outcomes()], [[], ['calledBack', 'calledBack']]);
+    assert.equal(
+      [await states(), (await alarms()).map(({ severity }) => severity)],
+      [['gone', 'gone'], ['warning']],
+    );
+    const seat = sites.nodes.a.control.seats.list().find(({ state }) => state === 'wrapUp')!;
+    await sites.nodes.a.control.phones.command(seat.seatId, { kind: 'disposition', code: '991' });
+    assert.equal([await states(), await outcomes(), await alarms()], [[], ['helped', 'helped'], []]);
   });
 
   for (const number of [PATIENT, WITHHELD])
@@ -116,7 +122,33 @@ spec('the list of emergencies', { deadlineMs: 120_000 }, (it, before) => {
         (await list()).open.map((one) => [one.id, one.state, one.isNumberHelped]),
         [[id, 'gone', number === PATIENT]],
       );
-      assert.is((await alarms()).length, 1);
+      assert.equal(
+        (await alarms()).map(({ severity }) => severity),
+        [number === PATIENT ? 'warning' : 'critical'],
+      );
+    });
+
+  for (const isSamePatient of [true, false])
+    it(`lets the agent of a second call say that the first was ${isSamePatient ? 'the same' : 'another'} patient's`, async (t) => {
+      const { sites, panel, abandon, dial, list, alarms, outcomes } = await openListScene(t, store);
+      await sites.logIn('a', '8001');
+      const id = await abandon(PATIENT);
+      await sites.clock.advance(1000);
+      const again = await dial(PATIENT);
+      await sites.answer('8001');
+      assert.equal(await alarms(), []);
+      if (!isSamePatient)
+        await (
+          await panel.user(['agent'], ['emergency'])
+        )('POST', `emergencies/${id}/take`, {});
+      sites.hangUp(again);
+      await sites.clock.advance(100);
+      assert.not.ok((await alarms()).some(({ severity }) => severity === 'critical'));
+      await sites.nodes.a.control.phones.command('seat-8001', { kind: 'disposition', code: '991' });
+      assert.equal(
+        [(await list()).open.map((one) => one.id), await outcomes()],
+        isSamePatient ? [[], ['helped', 'helped']] : [[id], ['helped']],
+      );
     });
 
   it('closes both entries of an INVITE that has reached both nodes, whichever journal arrives first', async (t) => {

@@ -263,19 +263,19 @@ spec('an agent in an emergency call', (it) => {
     const { site, caller, agent } = await talk(0);
     site.muted.add(PATIENT);
     await site.press(caller, '##');
-    await site.press(agent, '#1#');
+    await site.press(agent, '#5#');
     await site.clock.advance(5000);
     await site.press(agent, '#');
     assert.is(caller.state, 'up');
     await site.press(agent, '#');
-    assert.equal([caller.state, site.outcomes, site.callbacks], ['over', ['closed'], []]);
+    assert.equal([caller.state, site.outcomes, site.callbacks], ['over', ['nuisance'], []]);
   });
 
   it('can record an outcome and keep talking', async () => {
     const { site, caller, callId } = await talk(0);
     assert.equal([site.control.emergencyClosing.close(callId, false), caller.state], [true, 'up']);
     await site.bye(caller);
-    assert.equal([site.outcomes, site.callbacks], [['conversation'], []]);
+    assert.equal([site.outcomes, site.callbacks], [['closed'], []]);
   });
 
   it('ends a waiting call from the panel only by asking for that', async () => {
@@ -289,7 +289,7 @@ spec('an agent in an emergency call', (it) => {
 
   for (const [act, outcomes, callbacks] of [
     ['talks', ['conversation', 'moved'], 0],
-    ['presses ##', ['closed', 'moved'], 0],
+    ['presses ##', ['nuisance', 'moved'], 0],
     ['holds the caller, who hangs up', ['moved', 'open'], 1],
   ] as const)
     it(`at the other site ${act}`, async () => {
@@ -311,7 +311,7 @@ spec('an agent in an emergency call', (it) => {
 
 spec('the callback of an emergency', (it) => {
   async function cutOff() {
-    const scene = await talk();
+    const scene = await talk(0);
     await scene.site.bye(scene.caller, 'Q.850;cause=41');
     return scene;
   }
@@ -331,30 +331,143 @@ spec('the callback of an emergency', (it) => {
     assert.equal([site.control.emergencyClosing.close(callId, false), site.callbacks], [true, []]);
   });
 
-  it('is repeated at once whenever the line breaks, until a conversation ends normally', async () => {
-    const { site, callId } = await cutOff();
-    for (const [talkMs, cause] of [
-      [3000, 38],
-      [15_000, 41],
-      [15_000, 41],
-      [15_000, 16],
-    ] as const) {
-      assert.equal(
-        site.callbacks.map(({ ofCallId }) => ofCallId),
-        [callId],
-      );
+  for (const cause of [31, 41])
+    it(`is made once after a conversation, although each call ends with cause ${String(cause)}`, async () => {
+      const { site, caller } = await talk();
+      await site.bye(caller, `Q.850;cause=${String(cause)}`);
       await assertInTime(site, () => site.rings(AGENT));
       await site.answer(AGENT);
       const patient = await site.pickUp(PATIENT);
-      await site.clock.advance(talkMs);
+      await site.clock.advance(11_000);
       await site.bye(patient, `Q.850;cause=${String(cause)}`);
-    }
-    assert.equal([site.outcomes.at(-1), site.callbacks], ['conversation', []]);
-  });
+      assert.equal([await site.timeUntil(() => site.rings()), site.closings], [Infinity, []]);
+    });
 
   it('is closed with ## while the number is being dialled', async () => {
     const { site } = await cutOff();
     await site.press(await site.pickUp(AGENT), '##');
-    assert.equal([site.outcomes, site.callbacks, site.ringing()], [['open', 'closed'], [], []]);
+    assert.equal([site.outcomes, site.callbacks, site.ringing()], [['open', 'nuisance'], [], []]);
+  });
+});
+
+spec("the agent's word", (it) => {
+  const [HELPED, NOT_URGENT, NUISANCE] = ['991', '992', '993'];
+  const isQuiet = async (site: NightShift) => (await site.timeUntil(() => site.rings())) === Infinity;
+
+  async function callBackWrongNumber() {
+    const site = await new NightShift().start();
+    const caller = site.callIn();
+    await site.clock.advance(1000);
+    await site.bye(caller);
+    const [agent, patient] = [await site.pickUp(AGENT), await site.pickUp(PATIENT)];
+    await site.clock.advance(6000);
+    return { site, agent, patient };
+  }
+
+  for (const [code, outcome, reason, hasTakeover] of [
+    [HELPED, 'helped', '', false],
+    [NOT_URGENT, 'notEmergency', 'Q.850;cause=31', false],
+    [NUISANCE, 'nuisance', '', true],
+  ] as const)
+    it(`stops the next callback of a wrong number who has hung up: ${outcome}${hasTakeover ? ', after a takeover' : ''}`, async () => {
+      const { site, patient } = await callBackWrongNumber();
+      await site.bye(patient, reason);
+      if (hasTakeover) await site.kill('a');
+      await site.clock.advance(10_000);
+      assert.equal([await site.enterCode(code), site.closings], ['dispositionOk', [outcome]]);
+      assert.equal([site.callbacks, await isQuiet(site)], [[], true]);
+    });
+
+  it("reaches a call on the other node than the agent's seat", async () => {
+    const site = await new NightShift().start();
+    const caller = site.dial('b', PATIENT, '01065129120');
+    await site.pickUp(AGENT);
+    await site.bye(caller);
+    assert.equal([await site.enterCode(HELPED), site.closings], ['dispositionOk', ['helped']]);
+    assert.ok(await isQuiet(site));
+  });
+
+  it('applies to the last call, and not to an earlier one that still has no disposition', async () => {
+    const { site, caller } = await talk();
+    await site.bye(caller);
+    const other = site.callIn(DOCTOR);
+    await site.clock.advance(1000);
+    await site.bye(other);
+    await site.bye(await site.pickUp(AGENT));
+    await site.enterCode(NUISANCE);
+    const { entry, closing } = site.nodes.a.emergencyReports.at(-1)!;
+    assert.equal([entry.phone, closing?.outcome, site.callbacks], [DOCTOR, 'nuisance', []]);
+  });
+
+  for (const end of ['the line breaks', 'the agent hangs up on hold'])
+    it(`"helped" keeps the call, and finishes it when ${end}`, async () => {
+      const { site, caller, agent } = await talk(0);
+      await site.press(agent, '#1');
+      assert.equal([caller.state, site.closings], ['up', []]);
+      await site.hold(agent);
+      await (end === 'the line breaks' ? site.bye(caller, 'SIP;cause=408') : site.bye(agent));
+      assert.equal([caller.state, site.closings, await isQuiet(site)], ['over', ['helped'], true]);
+    });
+
+  it('"helped" no longer counts once the caller is left alone', async () => {
+    const { site, caller, agent } = await talk();
+    await site.press(agent, '#1');
+    await site.bye(agent, 'SIP;cause=408');
+    await site.bye(caller);
+    assert.equal([site.closings, site.callbacks.length], [[], 1]);
+  });
+
+  it('"not urgent" makes a call or a callback ordinary', async () => {
+    const { caller, ...first } = await talk(0);
+    for (const { site, agent, patient } of [{ ...first, patient: caller }, await callBackWrongNumber()]) {
+      await site.press(agent, '#2');
+      assert.equal([patient.state, site.closings], ['up', ['notEmergency']]);
+      await site.press(agent, '##');
+      assert.is(patient.state, 'up');
+      await site.bye(patient, 'Q.850;cause=41');
+      assert.equal([site.closings, await isQuiet(site)], [['notEmergency'], true]);
+    }
+  });
+
+  it('"not urgent" does not cover a new escalation', async () => {
+    const { site, caller, agent, callId } = await talk();
+    await site.press(agent, '#2');
+    site.control.triggers.trigger(callId, { kind: 'hotKey' });
+    await site.bye(caller, 'Q.850;cause=41');
+    assert.equal([site.closings, site.callbacks.length], [['notEmergency'], 1]);
+  });
+
+  type Scene = Awaited<ReturnType<typeof talk>>;
+  const toWard = ({ site, agent }: Scene) => {
+    site.nodes.a.register('8009');
+    site.control.sip.onReferral(agent.legId, { number: '8009', replaced: undefined });
+    return site.bye(agent);
+  };
+  for (const [situation, prepare, keys] of [
+    ['on hold', ({ site, agent }: Scene) => site.hold(agent), '##'],
+    ['who holds the call', ({ site, caller }: Scene) => site.hold(caller), '#3'],
+    ['who rings again because the agent hung up at once', ({ site, agent }: Scene) => site.bye(agent), ''],
+    ['who is being transferred', toWard, ''],
+    ['who has hung up', ({ site, caller }: Scene) => site.bye(caller), ''],
+  ] as const)
+    it(`gets rid of a nuisance caller ${situation}, with the phone alone`, async () => {
+      const scene = await talk(0);
+      const { site, caller, agent } = scene;
+      await prepare(scene);
+      await (keys === '' ? site.enterCode(NUISANCE) : site.press(agent, keys));
+      assert.equal([caller.state, site.closings, await isQuiet(site)], ['over', ['nuisance'], true]);
+    });
+
+  it('cannot hang up a caller whom a colleague has taken', async () => {
+    const scene = await talk();
+    await toWard(scene);
+    await scene.site.pickUp('8009');
+    assert.equal([await scene.site.enterCode(NUISANCE), scene.caller.state], ['noCall', 'up']);
+  });
+
+  it('is not taken from a code that the hospital uses for something else', async () => {
+    const { site, caller } = await talk();
+    site.nodes.a.telephony.dispositions = [{ code: NUISANCE, names: { zh: '费用', en: 'Billing' } }];
+    assert.equal([await site.enterCode(NUISANCE), caller.state], ['dispositionOk', 'up']);
   });
 });

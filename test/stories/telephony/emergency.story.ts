@@ -1,3 +1,4 @@
+import type { EmergencyList } from '#appliance/business/channels/emergencies/schemas.js';
 import { CARRIER_HZ, rings } from '#test/support/box/call-lab.js';
 import { closeOpenEntry } from '#test/support/emergencies/open-entry.js';
 import { EMERGENCY_NUMBER, MAIN_NUMBER, story } from '#test/support/site/story.js';
@@ -38,6 +39,25 @@ story("a colleague takes over an emergency call when the agent's phone loses pow
     // The clean-up after the story logs the agent out at this phone.
     await lab.plugIn(failing.extension);
   }
+});
+
+story('a code at the phone stops the callback of an emergency after the caller has hung up', async (site) => {
+  const { lab } = site;
+  const phone = await site.logInAgent('8001');
+  const { callerLeg, agentLeg } = await site.answer(phone, await site.dial(EMERGENCY_NUMBER, '13800130178'));
+  await lab.phones.command({ do: 'hold', call: agentLeg, isHolding: true });
+  await lab.trunk.command({ do: 'hangUp', call: callerLeg });
+  const countQueued = async () => (await site.box.requestCallControl('a', 'queue')).length;
+  await waitFor('it leaves a callback', async () => (await countQueued()) === 1);
+
+  await lab.dialCode(phone, '*15*993#');
+  await waitFor('the callback is cancelled', async () => (await countQueued()) === 0);
+  const panel = await site.panel('dutyManager');
+  await waitFor('the entry has the word', async () =>
+    (await panel.get<EmergencyList>('emergencies')).closed.some(
+      ({ outcome, phone: number }) => outcome === 'nuisance' && number.endsWith('0178'),
+    ),
+  );
 });
 
 story('an emergency caller is answered after a burst of one-ring calls', async (site) => {

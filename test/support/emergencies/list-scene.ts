@@ -123,7 +123,9 @@ export async function openListScene(t: TestContext, store: StorePort) {
     alarms: async () => {
       await sync();
       await clock.advance(7000);
-      return panel.live.siteSnapshot().alarms.filter(({ code }) => /^emergency(Open|Rejected)$/.test(code));
+      return panel.live
+        .siteSnapshot()
+        .alarms.filter(({ code }) => /^emergency(Open|OutcomeDue|Rejected)$/.test(code));
     },
     restartJournal: async (): Promise<void> => {
       await journal.outbox.close();

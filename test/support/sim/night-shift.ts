@@ -73,6 +73,19 @@ export class NightShift extends EmergencySites {
     }
   }
 
+  /** Dials `*15*` and a disposition code at the agent's phone, and returns the prompt. */
+  async enterCode(code: string): Promise<string> {
+    const prompt = this.control.phones.command(`seat-${AGENT}`, { kind: 'disposition', code });
+    await this.clock.advance(STEP_MS);
+    return prompt;
+  }
+
+  /** The outcomes that the nodes have reported to the list of emergencies. */
+  get closings(): readonly string[] {
+    const reports = Object.values(this.nodes).flatMap(({ emergencyReports }) => emergencyReports);
+    return reports.flatMap(({ closing }) => closing?.outcome ?? []);
+  }
+
   async hold({ legId, homeNodeId }: ModelLeg, isHold = true): Promise<void> {
     this.holderOf(homeNodeId)?.control.legs.findCall(legId)?.apply({ kind: 'holdRequested', legId, isHold });
     await this.clock.advance(STEP_MS);

@@ -25,7 +25,7 @@ const PLACES =
   `SELECT id, ROW_NUMBER() OVER (PARTITION BY department, channel, reason ORDER BY created_wall_ms, id) AS place
   FROM emergencies WHERE ${IS_GROUPABLE}` as const;
 const ENTRIES = `SELECT id, ${SOURCE}, contact_id AS contactId, count, owner, outcome, phone, text,
-  created_wall_ms AS createdWallMs, taken_wall_ms AS takenWallMs, closed_wall_ms AS closedWallMs FROM emergencies` as const;
+  has_talked AS hasTalked,   created_wall_ms AS createdWallMs, taken_wall_ms AS takenWallMs, closed_wall_ms AS closedWallMs FROM emergencies` as const;
 const ON_PAGE = `${ENTRIES} WHERE id IN (SELECT value FROM json_each(?)
   UNION SELECT id FROM emergencies WHERE outcome IS NULL AND (owner IS NOT NULL OR contact_id IN (${LIVE_CONVERSATIONS}))
   UNION SELECT id FROM (${PLACES}) WHERE place > ? AND place <= ?)` as const;

@@ -35,8 +35,10 @@ const OpenEmergency = Type.Object({
   }),
   mayEndCall: Type.Boolean({ description: 'The caller is on the line, and the account may hang up.' }),
   isNumberHelped: Type.Boolean({
-    description: 'Someone at this number has had an emergency conversation since.',
+    description:
+      'Someone at this number has had an emergency conversation since, so the alarm is not critical.',
   }),
+  isOwnCaller: Type.Boolean({ description: "The account's agent has a later call with this number." }),
 });
 export type OpenEmergency = Static<typeof OpenEmergency>;
 

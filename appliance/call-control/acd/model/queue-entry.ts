@@ -51,6 +51,10 @@ export interface Callback {
    * stays queued until a user handles it.
    */
   readonly isGivenUp?: true;
+  /** The emergency has had a conversation that may have been cut. It is dialled once, and then left to a person. */
+  readonly isLast?: true;
+  /** The call of the latest attempt, so that its agent's word finds an emergency's request on either node. */
+  readonly attemptCallId?: string;
 }
 
 export interface QueueEntry {

@@ -37,6 +37,8 @@ export interface AgentState {
   readonly wrapUpUntilWallMs: number | undefined;
   /** The last queue call without a disposition. One can still be entered after the wrap-up time has expired. */
   readonly pendingDispositionCallId: string | undefined;
+  /** The agent's current or latest call of any kind, to which a word about an emergency applies. */
+  readonly lastCallId?: string | undefined;
   /** The revision of the seat's login in the store (login.ts). Absent if it has never changed. */
   readonly loginRevision?: number;
 }
@@ -105,12 +107,20 @@ function enter(
 }
 
 function leave(state: AgentState, nowWallMs: number): AgentStep {
-  return enter(state, 'loggedOut', nowWallMs, { agentId: undefined, pendingDispositionCallId: undefined });
+  return enter(state, 'loggedOut', nowWallMs, {
+    agentId: undefined,
+    pendingDispositionCallId: undefined,
+    lastCallId: undefined,
+  });
 }
 
 /** Logs an agent in. The new agent cannot enter a disposition for the previous agent's call. */
 function logIn(state: AgentState, agentId: string, nowWallMs: number): AgentStep {
-  return enter(state, 'ready', nowWallMs, { agentId, pendingDispositionCallId: undefined });
+  return enter(state, 'ready', nowWallMs, {
+    agentId,
+    pendingDispositionCallId: undefined,
+    lastCallId: undefined,
+  });
 }
 
 /** Enters the state that was requested during the call. */
@@ -128,7 +138,7 @@ function requestedAfterCall(event: AgentEvent): Partial<AgentState> | undefined 
 
 function talk(state: AgentState, callId: string, after: AfterCall, nowWallMs: number): AgentStep {
   const reason = after === 'notReady' ? state.reason : undefined;
-  return enter(state, 'talking', nowWallMs, { callId, after, reason });
+  return enter(state, 'talking', nowWallMs, { callId, lastCallId: callId, after, reason });
 }
 
 function onIdle(state: AgentState, event: AgentEvent, nowWallMs: number): AgentStep {

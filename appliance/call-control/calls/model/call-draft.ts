@@ -189,8 +189,8 @@ export class CallDraft {
     for (const leg of [caller, other, joining?.leg])
       if (leg !== undefined) this.dismiss(leg, leg.legId !== gone && leg.legId !== keptLegId);
     this.note('ended', { reason, ...detail });
-    if (reason === 'transferred' && isUrgent(this.state))
-      this.change({ emergencyOutcome: { kind: 'moved' } });
+    const emergencyOutcome = this.state.word ?? (reason === 'transferred' ? { kind: 'moved' } : undefined);
+    if (emergencyOutcome !== undefined && isUrgent(this.state)) this.change({ emergencyOutcome });
     this.change({
       name: 'ended',
       endReason: reason,

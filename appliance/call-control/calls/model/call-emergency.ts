@@ -82,13 +82,18 @@ export function responseJudged(draft: CallDraft, { legId, isOverdue }: EventOf<'
   draft.change({ overdueLegId: isOverdue ? legId : undefined });
 }
 
-/** A user's word replaces both the audio and the minimum duration. */
-export function conversationConfirmed(draft: CallDraft, { legId }: EventOf<'conversationConfirmed'>): void {
-  draft.change({ conversation: { legId, sinceWallMs: 0 }, unheardLegId: undefined });
+export function wordGiven(draft: CallDraft, { word }: EventOf<'wordGiven'>): void {
+  const { callback } = draft.state;
+  draft.change({ word });
+  // A callback is urgent through its request, which `emergencyUndone` does not touch.
+  if (word.kind === 'notEmergency' && callback !== undefined)
+    draft.change({
+      callback: { ...callback, queuePosition: { ...callback.queuePosition, trigger: undefined } },
+    });
 }
 
-export function emergencyClosed(draft: CallDraft, { by }: EventOf<'emergencyClosed'>): void {
-  draft.note('emergencyClosed', by && describeParty(by));
-  draft.change({ emergencyOutcome: { kind: 'closed', by } });
+export function emergencyClosed(draft: CallDraft, { word }: EventOf<'emergencyClosed'>): void {
+  draft.note('emergencyClosed', word.by && describeParty(word.by));
+  draft.change({ word });
   draft.end(draft.state.answeredWallMs === undefined ? 'closedByOperator' : 'completed');
 }

@@ -5,11 +5,15 @@
 import { findEmergencyLeg } from './call-attendance.js';
 import { callerLegId } from './call-draft.js';
 import type { CallEvent, CallState, EmergencyOutcome, Leg } from './call-types.js';
+import { isUrgent } from './shown-number.js';
 import { findTieNodeId } from './tie-trunk.js';
 
 /** Less than this is a handset that was lifted and dropped. */
 const CONVERSATION_MS = 2000;
-/** A callback may reach the patient's mailbox, which sends audio too. An agent recognises a greeting within this time. */
+/**
+ * A callback may reach the patient's mailbox, which sends audio too. An agent recognises a greeting within this time. A longer
+ * callback is not dialled again, but only a person closes its entry.
+ */
 const CALLBACK_CONVERSATION_MS = 10_000;
 
 /** Returns the leg that has the emergency caller, while neither party holds the call and nobody else is being sought. */
@@ -56,4 +60,24 @@ export function decideOutcome(
   if (findTieNodeId(helper.party) !== undefined)
     return isFinished || legId === helper.legId ? { kind: 'moved' } : undefined;
   return isFinished ? { kind: 'conversation', by: helper.party } : undefined;
+}
+
+/** Returns the legs on the hospital's side of an emergency, whether or not they hold the call or are handing it on. */
+export function listHelperLegs(call: CallState): readonly Leg[] {
+  if (call.name === 'ended' || !isUrgent(call) || call.consultation !== undefined) return [];
+  const own = findEmergencyLeg(call);
+  if (own === undefined) return isCallingBack(call, call.caller.legId) ? [call.caller] : [];
+  return [call.caller, call.other, call.joining?.leg].flatMap((leg) =>
+    leg === undefined || leg === own ? [] : leg,
+  );
+}
+
+/** A word does not cover what follows it: a new emergency, a caller who needs another person, or that person's conversation. */
+export function isWordOutdated(before: CallState, after: CallState): boolean {
+  const isOnLadder = ({ queuePosition }: CallState): boolean => queuePosition?.trigger !== undefined;
+  return (
+    (isUrgent(after) && !isUrgent(before)) ||
+    (isOnLadder(after) && !isOnLadder(before)) ||
+    (after.name === 'talking' && before.name === 'connecting')
+  );
 }

@@ -5,6 +5,7 @@
 import type { GuestRole } from '#cluster/contracts/call-control-conference.js';
 import type { RetentionClass } from '#cluster/contracts/recorder.js';
 import type { KeypadSurvey } from '#cluster/contracts/surveys.js';
+import type { AgentWord } from '#cluster/schema/emergencies.js';
 import type { EarlyMedia, EndedBy } from '../../ports/signalling-port.js';
 import type { RtpEndpoint } from '../../ports/tap-port.js';
 
@@ -141,8 +142,8 @@ export interface CallbackRequest {
   readonly attempts: number;
   /** The SIP status of the last failed attempt. */
   readonly status?: number;
-  /** A line broke after the patient had answered this attempt. */
-  readonly wasCutOff?: true;
+  /** See `Callback`. */
+  readonly isLast?: true;
 }
 
 /** The copy of one party's audio that rtpengine sends for a media tap. */
@@ -282,11 +283,11 @@ export interface Supervision {
 }
 
 /**
- * Why an emergency call needs nothing more (call-outcome.ts). `closed` is a deliberate act. `moved` means that another
+ * Why an emergency call needs nothing more (call-outcome.ts). `closed` is an act in the panel. `moved` means that another
  * call or node is now in charge of the caller.
  */
 export interface EmergencyOutcome {
-  readonly kind: 'conversation' | 'closed' | 'moved';
+  readonly kind: AgentWord | 'conversation' | 'closed' | 'moved';
   /** Who talked with the caller or pressed the keys; undefined for a user of the panel. */
   readonly by?: Party | undefined;
 }
@@ -374,6 +375,8 @@ export interface CallState {
   readonly unheardLegId?: string | undefined;
   /** The agent's leg in an emergency, while its phone sends no audio and is late with a response. It may be dead. */
   readonly overdueLegId?: string | undefined;
+  /** What a person has said about the emergency during the call. It becomes the outcome, however the call ends. */
+  readonly word?: EmergencyOutcome | undefined;
   /** Set as the call ends. An emergency call that ends without one is still open. */
   readonly emergencyOutcome?: EmergencyOutcome;
   /** The node that has offered this emergency to this one. */
@@ -554,10 +557,10 @@ export type CallEvent =
       readonly isTwoWay: boolean;
       readonly isUnheard: boolean;
     }
-  /** A user has recorded an outcome while this leg has the caller. */
-  | { readonly kind: 'conversationConfirmed'; readonly legId: string }
+  /** A person says how the emergency has ended, and the call goes on. */
+  | { readonly kind: 'wordGiven'; readonly word: EmergencyOutcome }
   /** A person ends the emergency and its call deliberately. */
-  | { readonly kind: 'emergencyClosed'; readonly by?: Party }
+  | { readonly kind: 'emergencyClosed'; readonly word: EmergencyOutcome }
   /** Nobody has answered the emergency. */
   | { readonly kind: 'adviceDue' }
   | ({ readonly kind: 'waitedTooLong' } & Unserved)

@@ -41,17 +41,17 @@ import {
   requeue,
   seekHelp,
 } from './call-queueing.js';
-import { decideOutcome, findHelperLeg, isCallingBack } from './call-outcome.js';
+import { decideOutcome, findHelperLeg, isCallingBack, isWordOutdated } from './call-outcome.js';
 import {
   adviceDue,
   audioJudged,
-  conversationConfirmed,
   emergencyClosed,
   phoneRecovered,
   responseJudged,
   phoneSilent,
   tieDropped,
   transferOverdue,
+  wordGiven,
 } from './call-emergency.js';
 import { isUrgent } from './shown-number.js';
 import { isOfferedByOtherNode } from './tie-trunk.js';
@@ -112,6 +112,7 @@ export function nextCallState(state: CallState, event: CallEvent, nowWallMs: num
   const draft = new CallDraft(state, nowWallMs);
   if (state.name === 'ended') afterEnd(draft, event);
   else apply(draft, event);
+  if (state.word !== undefined && isWordOutdated(state, draft.state)) draft.change({ word: undefined });
   return draft.toTransition();
 }
 
@@ -161,7 +162,7 @@ const HANDLERS: Handlers = {
   responseJudged,
   adviceDue,
   audioJudged,
-  conversationConfirmed,
+  wordGiven,
   emergencyClosed,
   callerBack: (draft, event) => {
     const { legId, isAnswered } = draft.state.caller;
@@ -347,9 +348,6 @@ function legEnded(draft: CallDraft, event: LegEnded): void {
   if (connected !== undefined && handOverToGuest(draft, connected)) return;
   const emergencyOutcome = decideOutcome(draft.state, event, draft.nowWallMs);
   if (emergencyOutcome !== undefined) draft.change({ emergencyOutcome });
-  const { callback } = draft.state;
-  if (connected !== undefined && callback !== undefined && event.by !== 'party')
-    draft.change({ callback: { ...callback, wasCutOff: true } });
   if (connected !== undefined && (event.isLost === true || leavesEmergencyOpen(draft.state, event)))
     onConnectedLegLost(draft, connected);
   else hungUp(draft, event);
@@ -358,6 +356,7 @@ function legEnded(draft: CallDraft, event: LegEnded): void {
 /** Whether the end of this connected leg counts as a dropped line, because it has not finished the emergency. */
 function leavesEmergencyOpen(call: CallState, { legId, by }: LegEnded): boolean {
   if (findEmergencyLeg(call) === undefined || call.emergencyOutcome !== undefined) return false;
+  if (call.word !== undefined && by === 'party') return false;
   // The agent has probably reached a mailbox, which must not be put on the ladder. The callback is tried again.
   return !(isCallingBack(call, legId) && findHelperLeg(call) !== undefined && by === 'party');
 }

@@ -36,9 +36,9 @@ const close = (outcome: EmergencyOutcome, wallMs: number, id = 'c', condition?: 
   planCloseEmergency(dataKey, id, { outcome, wallMs, by: 'li' }, condition),
 ];
 
-async function apply(t: TestContext, plans: Plans, columns: string, queue: readonly Row[] = []) {
-  const port = await openTables(t, ['emergencies', 'queue_entries']);
-  if (queue.length > 0) await putRows(port, 'queue_entries', ...queue);
+async function apply(t: TestContext, plans: Plans, columns: string, calls: readonly Row[] = []) {
+  const port = await openTables(t, ['emergencies', 'calls']);
+  if (calls.length > 0) await putRows(port, 'calls', ...calls);
   await port.execute(plans.flat(), 5000);
   return (await readLines(port, `SELECT ${columns} FROM emergencies WHERE id NOT GLOB 'flood*'`)).join(', ');
 }
@@ -64,6 +64,17 @@ cases(
       [open(), open({ id: 'd' }), close('helped', 2000)],
       'c helped li 1000 2000, d 1000',
     ],
+    [
+      "is the agent's word after a conversation",
+      [end('conversation', 2000), end('nuisance', 3000)],
+      'c nuisance 1000 3000',
+    ],
+    [
+      "is not the agent's word after a user's",
+      [open(), close('referred', 2000), end('helped', 3000)],
+      'c referred li 1000 2000',
+    ],
+    ['is not a later move', [end('conversation', 2000), end('moved', 3000)], 'c conversation 1000 2000'],
     ['is not stored if its condition fails', [open(), close('helped', 2000, 'c', ['? = 1', 0])], 'c 1000'],
     ['is never earlier than the entry', [end('conversation', 900)], 'c conversation 1000 1000'],
     [
@@ -125,6 +136,7 @@ cases(
   [
     ['ends with the conversation there', [open(FIRST), twin('conversation', 1001)], 'c=moved'],
     ['ends if an agent has ended it there', [open(FIRST), twin('endedByAgent', 5000)], 'c=moved'],
+    ["ends with the agent's word there", [open(FIRST), twin('nuisance', 5000)], 'c=moved'],
     ['ends if it is reported afterwards', [twin('conversation', 5000), open(FIRST)], 'c=moved'],
     ['stays open if the twin has only moved', [open(FIRST), twin('moved', 5000)], 'c=open'],
     ['stays open if the twin had ended before', [open(FIRST), twin('conversation', 1000)], 'c=open'],
@@ -157,27 +169,49 @@ cases(
   ],
 );
 
+interface LaterCall {
+  readonly entry?: Partial<EncryptedEmergency>;
+  readonly later?: Partial<EncryptedEmergency>;
+  readonly endedWallMs?: number | null;
+  readonly outcome?: EmergencyOutcome | null;
+  readonly before?: readonly Statement[];
+  readonly after?: readonly Statement[];
+}
+
 cases(
-  'an entry whose callback was merged into another',
-  async (given: { entry?: Partial<EncryptedEmergency>; queued?: Row; outcome?: EmergencyOutcome }, t) => {
-    const made = { entry_id: '1', call_id: 'made', state: 'done', arrived_wall_ms: 700 };
-    const plans = [
-      open({ phoneHash: 'h', ...given.entry }),
-      end(given.outcome ?? 'calledBack', 5000, { id: 'made', phoneHash: 'h' }),
-    ];
-    const queue = [made, { ...made, entry_id: '2', call_id: 'c', ...given.queued }];
-    return (await apply(t, plans, 'id, outcome', queue)).split(', ')[0];
+  'an entry whose number has a later conversation',
+  async ({ entry, later, endedWallMs = 3000, outcome = 'helped', before = [], after = [] }: LaterCall, t) => {
+    const report = planEmergencyReport({
+      entry: { ...CALL, id: 'later', phoneHash: 'h', wallMs: 3000, ...later },
+      closing: outcome === null ? undefined : { outcome, wallMs: 5000 },
+      talkWallMs: 3000,
+    });
+    const plans = [open({ phoneHash: 'h', ...entry }), before, report, after];
+    const calls = [{ call_id: 'c', ended_wall_ms: endedWallMs }];
+    return (await apply(t, plans, 'id, outcome, has_talked', calls)).split(', ')[0];
   },
   [
-    ['ends with that callback', {}, 'c calledBack'],
-    ['stays open after a new call from the number', { outcome: 'conversation' }, 'c'],
-    ['stays open for another number', { entry: { phoneHash: 'g' } }, 'c'],
-    ['stays open if it is a chat', { entry: { channel: 'chat' } }, 'c'],
-    ['stays open if its callback was a separate one', { queued: { arrived_wall_ms: 701 } }, 'c'],
-    ['stays open if its callback was an earlier one', { queued: { arrived_wall_ms: 699 } }, 'c'],
-    ['stays open if its callback was given up', { queued: { state: 'givenUp' } }, 'c'],
-    ['stays open while its callback waits', { queued: { state: 'waiting' } }, 'c'],
-    ['stays open without a callback', { queued: { call_id: 'other' } }, 'c'],
+    ["ends with the agent's word", {}, 'c helped 1'],
+    ['is only marked without a word', { outcome: 'conversation' }, 'c 1'],
+    ['is only marked if that call was cut', { outcome: null }, 'c 1'],
+    ['is only marked if a user has taken it', { before: [["UPDATE emergencies SET owner = 'li'"]] }, 'c 1'],
+    [
+      'is marked by its own callback',
+      { outcome: null, entry: { channel: 'chat' }, later: { id: 'c' } },
+      'c 1',
+    ],
+    ['is not marked by its own call', { outcome: null, entry: { wallMs: 3000 }, later: { id: 'c' } }, 'c 0'],
+    ['loses the mark with a new emergency', { after: open({ wallMs: 6000 }) }, 'c 0'],
+    ['is untouched for another number', { entry: { phoneHash: 'g' } }, 'c 0'],
+    [
+      'is untouched for withheld numbers',
+      { entry: { phoneHash: undefined }, later: { phoneHash: undefined } },
+      'c 0',
+    ],
+    ['is untouched if it is a chat', { entry: { channel: 'chat' } }, 'c 0'],
+    ['is untouched if it is newer', { entry: { wallMs: 3000 } }, 'c 0'],
+    ['is untouched if its call is live', { endedWallMs: null }, 'c 0'],
+    ['is untouched if the calls have overlapped', { endedWallMs: 3001 }, 'c 0'],
   ],
 );
 

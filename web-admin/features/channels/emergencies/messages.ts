@@ -3,7 +3,7 @@ import type { TextTable } from '#cluster/base/text-table.js';
 export const messages = {
   'nav.emergencies': { en: 'Emergencies', zh: '急救事件' },
   'emergencies.help': {
-    en: 'An emergency stays here until a conversation has finished it, or you record its outcome. Take it, reach the patient or send help, then close it.',
+    en: 'An emergency stays here until a conversation has finished it, or a person records its outcome. Take it, reach the patient or send help, then close it.',
     zh: '急救事件在通话或会话正常完成、或登记处理结果之前会一直保留。请先认领，联系患者或派人前往，再登记结果。',
   },
   'emergencies.banner': {
@@ -28,9 +28,23 @@ export const messages = {
   'emergencies.note': { en: 'Note (optional)', zh: '备注（选填）' },
   'emergencies.noNumber': { en: 'No number', zh: '无号码' },
   'emergencies.numberHelped': {
-    en: 'This number has been helped since. Check that it was the same patient.',
-    zh: '该号码此后已有急救通话完成，请确认是否为同一位患者。',
+    en: 'This number has been connected to an agent since. Check that the patient was helped.',
+    zh: '该号码此后已与坐席接通，请确认患者是否已得到帮助。',
   },
+  'emergencyWord.ask': { en: 'How did this emergency end?', zh: '本次急救的结果？' },
+  'emergencyWord.helped': { en: 'Helped', zh: '已处理' },
+  'emergencyWord.notEmergency': { en: 'Not urgent', zh: '非紧急' },
+  'emergencyWord.nuisance': { en: 'Nuisance', zh: '骚扰' },
+  'emergencyWord.nuisanceSure': {
+    en: 'The caller is hung up, and is not called back.',
+    zh: '系统将挂断该来电，且不会回拨。',
+  },
+  'emergencyWord.earlier': {
+    en: 'An emergency of this number from {time} is still open.',
+    zh: '该号码 {time} 的急救事件尚未关闭。',
+  },
+  'emergencyWord.covers': { en: 'Your answer closes it too.', zh: '您选择的结果将同时关闭该事件。' },
+  'emergencyWord.keep': { en: 'Another patient: keep it open', zh: '是另一位患者，保持未关闭' },
   'emergencies.select': { en: 'Select this emergency', zh: '选择此事件' },
   'emergencies.take': { en: 'Take', zh: '认领' },
   'emergencies.close': { en: 'Record outcome', zh: '登记结果' },
@@ -103,6 +117,11 @@ export const messages = {
   'alarm.emergencyOpen.next': {
     en: 'An agent or supervisor of its department, or the duty manager, should take it under Emergencies, reach the patient and record the outcome. If there are many nuisance calls, ask the carrier to trace and block them.',
     zh: '请所属科室的坐席、主管或值班主任在“急救事件”页认领，联系患者并登记结果。如有大量骚扰电话，请联系运营商溯源并拦截。',
+  },
+  'alarm.emergencyOutcomeDue': { en: 'An emergency needs its outcome', zh: '有急救事件待登记结果' },
+  'alarm.emergencyOutcomeDue.next': {
+    en: 'The number has been connected to an agent, who has not said how it ended. There is no further callback. Ask the agent or call the patient, and record the outcome under Emergencies.',
+    zh: '该号码已与坐席接通，但坐席未登记结果，系统不再回拨。请询问坐席或联系患者，并在“急救事件”页登记结果。',
   },
   'alarm.emergencyRejected': {
     en: 'The system could not connect an emergency call',

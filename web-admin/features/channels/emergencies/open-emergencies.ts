@@ -32,6 +32,8 @@ export interface Entry extends EmergencyRow, Pick<OpenEmergency, 'state'> {
   readonly call: SnapshotCall | undefined;
   /** The agent who has the call or conversation. */
   readonly agentId: string | null;
+  /** The agent who is in another call with the entry's number. */
+  readonly laterAgentId?: string | null;
 }
 
 /** During a takeover, a call is at neither node for a moment. */
@@ -48,6 +50,11 @@ const ALERT_PERIOD_MS = 5 * MINUTE_MS;
 const entryIdOf = ({ ofCallId, callId }: SnapshotCall): string => ofCallId ?? callId;
 const urgentCallsOf = ({ calls }: SiteSnapshot): readonly SnapshotCall[] =>
   calls.filter(({ emergency }) => emergency !== null);
+
+function findAgentId({ other, caller }: SnapshotCall, { seats }: SiteSnapshot): string | null {
+  const seatId = [other, caller].find((party) => party?.kind === 'seat')?.seatId;
+  return seats.find((one) => one.seatId === seatId)?.agentId ?? null;
+}
 
 function stateOf({
   state,
@@ -72,6 +79,7 @@ function withReports(
     const { id, channel, reason, department, phone = null, wallMs: createdWallMs } = entry;
     const untouched = {
       count: 1,
+      hasTalked: 0,
       owner: null,
       outcome: null,
       text: null,
@@ -92,6 +100,17 @@ function needsUser({ state, createdWallMs, takenWallMs }: Entry, nowWallMs: numb
   const isTaken = Math.abs(nowWallMs - (takenWallMs ?? -Infinity)) < TAKEN_MS;
   if (state === 'talking' || state === 'waiting' || isTaken) return false;
   return state === 'gone' || nowWallMs - createdWallMs >= PENDING_MS;
+}
+
+/** @param times When the entries were opened. */
+function alarmsOf(
+  code: string,
+  severity: FeatureAlarm['severity'],
+  times: readonly number[],
+): readonly FeatureAlarm[] {
+  if (times.length === 0) return [];
+  const params = { period: String(Math.floor(Math.max(...times) / ALERT_PERIOD_MS)) };
+  return [{ code, severity, params, sinceWallMs: Math.min(...times) }];
 }
 
 export class OpenEmergencies {
@@ -178,12 +197,12 @@ export class OpenEmergencies {
     )
       return [];
     const entries = this.#derive(this.#stored, snapshot);
-    const isRejected = entries.some(({ reason }) => reason === 'rejected');
+    const open = entries.filter(({ reason }) => reason === 'rejected');
     const rejected: FeatureAlarm = {
       code: 'emergencyRejected',
-      severity: isRejected ? 'critical' : 'warning',
+      severity: open.some(({ hasTalked }) => hasTalked === 0) ? 'critical' : 'warning',
     };
-    return [...this.#openAlarms(entries), ...(isRejected || wasRejected ? [rejected] : [])];
+    return [...this.#openAlarms(entries), ...(open.length > 0 || wasRejected ? [rejected] : [])];
   }
 
   #openAlarms(entries: readonly Entry[]): readonly FeatureAlarm[] {
@@ -195,12 +214,12 @@ export class OpenEmergencies {
       ({ id, channel }) => channel !== 'call' || nowMs - (this.#dueSinceMs.get(id) ?? 0) >= GONE_GRACE_MS,
     );
     const { groups } = this.#stored;
-    const times = [...overdue.map((one) => one.createdWallMs), ...groups.map((one) => one.newestWallMs)];
-    if (times.length === 0) return [];
-    const params = {
-      period: String(Math.floor(Math.max(...times) / ALERT_PERIOD_MS)),
-    };
-    return [{ code: 'emergencyOpen', severity: 'critical', params, sinceWallMs: Math.min(...times) }];
+    const timesOf = (hasTalked: number): number[] =>
+      overdue.filter((one) => one.hasTalked === hasTalked).map((one) => one.createdWallMs);
+    return [
+      ...alarmsOf('emergencyOpen', 'critical', [...timesOf(0), ...groups.map((one) => one.newestWallMs)]),
+      ...alarmsOf('emergencyOutcomeDue', 'warning', timesOf(1)),
+    ];
   }
 
   #derive(stored: StoredEmergencies, snapshot: SiteSnapshot): readonly Entry[] {
@@ -210,6 +229,13 @@ export class OpenEmergencies {
     const callsById = new Map(calls.map((call) => [entryIdOf(call), call]));
     const conversations = new Map(stored.conversations.map((one) => [one.id, one]));
     const byNumber = this.#statesByNumber(calls);
+    const talks = this.#talksByNumber(snapshot);
+    // An agent must not get to see another department's entry by dialling its number.
+    const connected = snapshot.calls.filter(
+      ({ state, direction, emergency }) =>
+        state === 'talking' && (direction === 'inbound' || emergency !== null),
+    );
+    const connectedByNumber = new Map(connected.map((one) => [this.#numberOf(one), one]));
     return rows.flatMap((row): Entry[] => {
       const [call, conversation] = [callsById.get(row.id), conversations.get(row.contactId ?? '')];
       const known = { ...row, call, number: this.#decrypt(row.phone), agentId: null };
@@ -217,10 +243,7 @@ export class OpenEmergencies {
       if (call !== undefined && state === 'talking') {
         // The node at which the agent has answered has an entry of its own.
         if (call.other?.nodeId !== undefined) return [];
-        const seatId = [call.other, call.caller].find((party) => party?.kind === 'seat')?.seatId;
-        return [
-          { ...known, state, agentId: snapshot.seats.find((one) => one.seatId === seatId)?.agentId ?? null },
-        ];
+        return [{ ...known, state, agentId: findAgentId(call, snapshot) }];
       }
       if (conversation !== undefined)
         return [
@@ -230,7 +253,19 @@ export class OpenEmergencies {
             agentId: conversation.agent,
           },
         ];
-      return [{ ...known, state: state ?? byNumber.get(known.number) ?? 'gone' }];
+      const later =
+        known.number === '' || state === 'waiting' ? undefined : connectedByNumber.get(known.number);
+      const hasTalked =
+        (later !== undefined && later.emergency !== null) ||
+        (talks.get(known.number) ?? 0) > row.createdWallMs;
+      return [
+        {
+          ...known,
+          state: state ?? byNumber.get(known.number) ?? 'gone',
+          hasTalked: hasTalked ? 1 : row.hasTalked,
+          laterAgentId: later === undefined ? null : findAgentId(later, snapshot),
+        },
+      ];
     });
   }
 
@@ -238,16 +273,25 @@ export class OpenEmergencies {
   #statesByNumber(calls: readonly SnapshotCall[]): ReadonlyMap<string, Entry['state']> {
     return new Map(
       calls.flatMap((call): [string, Entry['state']][] => {
-        const [number = '', state] = [findExternalNumber(call), stateOf(call)];
-        if (number === '' || state === 'gone') return [];
-        return [
-          [
-            identityOfNumber(this.#parts.live.directory, number),
-            state === 'callback' ? state : 'calledAgain',
-          ],
-        ];
+        const [number, state] = [this.#numberOf(call), stateOf(call)];
+        return number === '' || state === 'gone'
+          ? []
+          : [[number, state === 'callback' ? state : 'calledAgain']];
       }),
     );
+  }
+
+  /** Returns the start of each number's latest conversation, which the store may not have yet. */
+  #talksByNumber(snapshot: SiteSnapshot): ReadonlyMap<string, number> {
+    const talks = this.listReports(snapshot).flatMap(({ entry: { phone }, talkWallMs }): [string, number][] =>
+      phone === undefined || talkWallMs === undefined ? [] : [[this.#decrypt(phone), Math.floor(talkWallMs)]],
+    );
+    return new Map(talks.filter(([number]) => number !== '').toSorted(([, a], [, b]) => a - b));
+  }
+
+  #numberOf(call: SnapshotCall): string {
+    const number = findExternalNumber(call) ?? '';
+    return number === '' ? '' : identityOfNumber(this.#parts.live.directory, number);
   }
 
   #decrypt(phone: string | null): string {

@@ -54,9 +54,6 @@ export class StaffList {
       note: this.#decrypt('note', row.note),
       ownerName: this.#nameOf(owner),
     }));
-    const helped = closed.filter(
-      ({ outcome, phone }) => phone !== '' && (outcome === 'conversation' || outcome === 'calledBack'),
-    );
     const open = entries
       .filter((entry) => this.#maySee(actor, entry))
       .toSorted((a, b) => RANKS[a.state] - RANKS[b.state] || a.createdWallMs - b.createdWallMs)
@@ -76,8 +73,8 @@ export class StaffList {
           text: this.#decrypt('text', entry.text),
           ownerName: this.#nameOf(agentId === null ? entry.owner : `${AGENT_OWNER}${agentId}`),
           mayEndCall: this.#mayEndCall(actor, entry),
-          isNumberHelped:
-            !isLive(entry) && helped.some((one) => one.phone === number && one.closedWallMs > createdWallMs),
+          isNumberHelped: entry.hasTalked === 1 && !isLive(entry),
+          isOwnCaller: this.#isAgent(actor, entry.laterAgentId),
         };
       });
     return {
@@ -142,16 +139,20 @@ export class StaffList {
 
   /** An emergency can ring an agent of any department. */
   #maySee(actor: Actor, entry: Entry): boolean {
-    return isInScope(callerScopeOf(actor), entry.department) || this.#isAgentOf(actor, entry);
+    return (
+      isInScope(callerScopeOf(actor), entry.department) ||
+      this.#isAgent(actor, entry.agentId) ||
+      this.#isAgent(actor, entry.laterAgentId)
+    );
   }
 
-  #isAgentOf({ name }: Actor, { agentId }: Entry): boolean {
+  #isAgent({ name }: Actor, agentId: string | null = null): boolean {
     return agentId !== null && agentId === findAgent(this.#parts.context.directory(), name)?.id;
   }
 
   #mayEndCall(actor: Actor, entry: Entry): boolean {
     const isSupervisor = SUPERVISOR_ROLES.some((role) => actor.roles.includes(role));
-    return entry.channel === 'call' && isLive(entry) && (isSupervisor || this.#isAgentOf(actor, entry));
+    return entry.channel === 'call' && isLive(entry) && (isSupervisor || this.#isAgent(actor, entry.agentId));
   }
 
   #nameOf(owner: string | null): string | null {

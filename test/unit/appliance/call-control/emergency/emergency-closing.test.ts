@@ -2,12 +2,14 @@ import type { CallState, Leg } from '#appliance/call-control/calls/model/call-ty
 import { EmergencyClosing } from '#appliance/call-control/emergency/emergency-closing.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { cases } from '#test/support/cases.js';
-import { AGENT, HELD, PATIENT, POSITION, REQUEUED, TALKING } from './call-states.js';
+import { AGENT, HELD, ORDINARY, PATIENT, POSITION, REQUEUED, TALKING, TRANSFER } from './call-states.js';
 
 interface Given {
   readonly call?: Partial<CallState>;
   readonly entries?: readonly object[];
   readonly isExpected?: boolean;
+  readonly lastCallId?: string;
+  readonly consultingSeatId?: string;
 }
 
 /** An agent has placed a callback, and the patient's phone is ringing. */
@@ -20,14 +22,29 @@ const DIALLING = {
 } as Partial<CallState>;
 const NODE: Leg = { ...AGENT, party: { kind: 'trunk', trunkId: 'node:b', number: '' } };
 
-function open({ call, entries = [], isExpected = false }: Given) {
+function open({ call, entries = [], isExpected = false, lastCallId, consultingSeatId }: Given) {
   const [state, clock] = [{ ...TALKING, ...call }, new FakeClock({ monotonicMs: 50_000 })];
   const effects: unknown[] = [];
   const listeners = new Map<string, (event: object) => void>();
   const closing = new EmergencyClosing({
     events: { on: (name: string, listener: () => void) => listeners.set(name, listener) },
-    calls: { sessions: new Map([['c', { state, apply: (event: object) => effects.push(event) }]]) },
-    acd: { state: { entries } },
+    calls: {
+      sessions: new Map<string, object>([
+        ['c', { state, apply: (event: object) => effects.push(event) }],
+        [
+          'consultation',
+          { state: { ...ORDINARY, callId: 'consultation', consultation: { seatId: consultingSeatId } } },
+        ],
+      ]),
+    },
+    telephony: { dispositions: [] },
+    seats: { findLastCallId: () => lastCallId },
+    triggers: { undo: (callId: string) => effects.push(`undid ${callId}`) },
+    feed: {
+      findEnded: (callId: string) => (callId === 'attempt' ? { entry: { id: 'first' } } : undefined),
+      close: (_ended: object, { kind }: { kind: string }) => effects.push(kind),
+    },
+    acd: { state: { entries, node: 'a' } },
     callbacks: {
       giveUp: (callId: string) => callId !== 'waitingCaller' && effects.push(`gave up ${callId}`) > 0,
     },
@@ -38,8 +55,10 @@ function open({ call, entries = [], isExpected = false }: Given) {
   return { closing, effects, clock, press };
 }
 
-const CLOSED = { kind: 'emergencyClosed' };
-const BY_AGENT = [{ ...CLOSED, by: AGENT.party }];
+const CLOSED = { kind: 'emergencyClosed', word: { kind: 'closed' } };
+const closed = (kind: string) => ({ kind: 'emergencyClosed', word: { kind, by: AGENT.party } });
+const said = (kind: string) => ({ ...closed(kind), kind: 'wordGiven' });
+const BY_AGENT = [closed('nuisance')];
 
 cases(
   'keys in an emergency call',
@@ -60,21 +79,31 @@ cases(
     ['end it with ## within 3 s', { pauseMs: 3000 }, BY_AGENT],
     ['do not end it more slowly', { pauseMs: 3001 }, []],
     ['do not end it with one #', { keys: '#' }, []],
-    ['do not end it with another key in between', { keys: '#1#' }, []],
-    ['do not end it with another second key', { keys: '#1' }, []],
+    ['do not end it with another key in between', { keys: '#5#' }, []],
+    ['do nothing with another second key', { keys: '#4' }, []],
+    ['do nothing without the #', { keys: '123' }, []],
+    ['say "helped" with #1, once', { keys: '#12' }, [said('helped')]],
+    ['say "not urgent" with #2', { keys: '#2' }, [said('notEmergency'), 'undid c']],
+    ['end it with #3', { keys: '#3' }, BY_AGENT],
+    ['do not count in a consultation, which may be with a menu', { call: { consultation: {} as never } }, []],
+    [
+      'end a callback that is still ringing with any word',
+      { call: DIALLING, legId: 'c-0', keys: '#1' },
+      [closed('helped')],
+    ],
     ["do not count from the patient's phone", { legId: 'c-0' }, []],
-    ['do not count during a hold', { call: HELD }, []],
+    ['count during a hold', { call: HELD }, BY_AGENT],
     ['do not count from another node', { call: { other: NODE } }, []],
     ['do not end an ordinary call', { call: { isEmergency: false } }, []],
     ['do not count from a patient who waits', { call: REQUEUED, legId: 'c-0' }, []],
     ['end a callback that is still ringing', { call: DIALLING, legId: 'c-0' }, BY_AGENT],
     [
-      'do not end a callback whose patient is on hold',
+      'end a callback whose patient holds it',
       {
         call: { ...DIALLING, name: 'talking', other: { ...PATIENT, legId: 'c-1', isHolding: true } },
         legId: 'c-0',
       },
-      [],
+      BY_AGENT,
     ],
     [
       'do not end an ordinary callback',
@@ -84,7 +113,7 @@ cases(
   ],
 );
 
-const QUEUED = { callId: 'entry', callback: { ofCallId: 'first' }, emergency: {} };
+const QUEUED = { callId: 'entry', callback: { ofCallId: 'first' }, emergency: {}, mediaNode: 'a' };
 
 cases(
   'an outcome in the panel',
@@ -93,7 +122,7 @@ cases(
     return [closing.close(id, endsCall), ...effects];
   },
   [
-    ['confirms a conversation', {}, [true, { kind: 'conversationConfirmed', legId: 'c-1' }]],
+    ['confirms a conversation', {}, [true, { ...CLOSED, kind: 'wordGiven' }]],
     ['hangs up only on request', { endsCall: true }, [true, CLOSED]],
     ['leaves a patient who waits', { call: REQUEUED }, [false]],
     ['leaves a patient on hold', { call: HELD }, [false]],
@@ -112,6 +141,53 @@ cases(
       'leaves a queue entry that is no callback',
       { entries: [{ callId: 'waitingCaller', emergency: {} }], id: 'waitingCaller' },
       [false],
+    ],
+  ],
+);
+
+const COLLEAGUE: Leg = { ...AGENT, party: { kind: 'seat', seatId: 's2' } };
+const CONSULTING = { ...REQUEUED, transfer: { ...TRANSFER, consultationCallId: 'consultation' } };
+const [DONE, REFUSED] = [['dispositionOk', ...BY_AGENT], ['noCall']];
+const AFTER = { call: ORDINARY, lastCallId: 'attempt', entries: [QUEUED] };
+
+cases(
+  'a disposition code',
+  ({ code = '993', ...given }: Given & { code?: string }) => {
+    const { closing, effects } = open(given);
+    return [closing.enterCode('s1', code), ...effects];
+  },
+  [
+    ["applies to the seat's call", {}, DONE],
+    ['is left to wrap-up if it is no word', { code: '1' }, [undefined]],
+    ['applies to a caller who rings again', { call: REQUEUED, lastCallId: 'c' }, DONE],
+    ['does not apply to a caller whom the agent has not had', { call: REQUEUED }, REFUSED],
+    ["does not apply to a colleague's call", { call: { other: COLLEAGUE }, lastCallId: 'c' }, REFUSED],
+    [
+      "applies during the agent's consultation",
+      { call: CONSULTING, lastCallId: 'c', consultingSeatId: 's1' },
+      DONE,
+    ],
+    ["does not during a colleague's", { call: CONSULTING, lastCallId: 'c', consultingSeatId: 's2' }, REFUSED],
+    ['does not apply to an ordinary call', { call: ORDINARY, lastCallId: 'c' }, REFUSED],
+    [
+      'does not count from the caller',
+      { call: { ...REQUEUED, direction: 'internal', caller: { ...AGENT, legId: 'c-0' } }, lastCallId: 'c' },
+      REFUSED,
+    ],
+    ['waits for an adoption', { isExpected: true }, REFUSED],
+    ['closes an ended call and stops its callback', AFTER, ['dispositionOk', 'nuisance', 'gave up entry']],
+    [
+      'is left to the node that has the callback',
+      { ...AFTER, entries: [{ ...QUEUED, mediaNode: 'b' }] },
+      REFUSED,
+    ],
+    [
+      'is too late once a colleague has reached the patient',
+      {
+        ...AFTER,
+        call: { ...DIALLING, name: 'talking', caller: COLLEAGUE, other: { ...PATIENT, legId: 'c-2' } },
+      },
+      REFUSED,
     ],
   ],
 );

@@ -64,9 +64,16 @@ cases(
     ["closes with an agent's decision", [{}, ended('closed')], 'open in er, endedByAgent'],
     ['closes if the call has moved', [{}, ended('moved')], 'open in er, moved'],
     [
-      'closes with a conversation in a callback',
+      'stays open after a callback without a word, which may have reached a mailbox',
       [ended('conversation', { callback: CALLBACK })],
-      'calledBack',
+      'open in er',
+    ],
+    ['closes with the word in a callback', [ended('helped', { callback: CALLBACK })], 'helped'],
+    ['stays open while a call with a word goes on', [{}, { word: { kind: 'helped' } }], 'open in er'],
+    [
+      'closes at once if it is not urgent',
+      [{}, { ...ROUTINE, word: { kind: 'notEmergency' } }],
+      'open in er, notEmergency',
     ],
     ['stays open if a new call cancels the callback', [ended('moved', { callback: CALLBACK })], 'open in er'],
     [

@@ -10,6 +10,7 @@ import { useLivePart, useSeatView } from '#web-admin/ui/live.ts';
 import { ShortcutHelp } from '#web-admin/ui/shortcuts.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { ConferenceControls } from '../../../telephony/conference/ui/conference-controls.tsx';
+import { EmergencyWord } from '../../../channels/emergencies/ui/emergency-word.tsx';
 import { ConversationPanel } from '../../../channels/inbox/ui/conversation-panel.tsx';
 import { ConversationTabs, useSelection } from '../../../channels/inbox/ui/conversation-tabs.tsx';
 import { WaitingEmergencies } from '../../../channels/inbox/ui/waiting-emergencies.tsx';
@@ -75,6 +76,7 @@ function Workspace(): ReactNode {
       </div>
       <div className="workspace-alerts">
         <OwnKeywordAlert />
+        <EmergencyWord />
         {inbox && (
           <WaitingEmergencies
             inbox={inbox}

@@ -39,12 +39,11 @@ function useCommand<Command>(
   return [isBusy, send];
 }
 
-export function useSeatCommand(): readonly [
-  isBusy: boolean,
-  send: (command: Body<'POST /api/seat'>) => void,
-] {
+export function useSeatCommand(
+  onSuccess?: () => void,
+): readonly [isBusy: boolean, send: (command: Body<'POST /api/seat'>) => void] {
   const [isBusy, send] = useCommand((body: Body<'POST /api/seat'>) => callApi('POST /api/seat', { body }));
-  return [isBusy, (command) => void send(command)];
+  return [isBusy, (command) => void send(command).then((isDone) => isDone && onSuccess?.())];
 }
 
 export function usePhoneCommand(): ReturnType<typeof useCommand<Body<'POST /api/seat/phone'>>> {

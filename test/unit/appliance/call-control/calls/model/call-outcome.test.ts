@@ -1,7 +1,7 @@
-import { decideOutcome } from '#appliance/call-control/calls/model/call-outcome.js';
+import { decideOutcome, isWordOutdated } from '#appliance/call-control/calls/model/call-outcome.js';
 import type { CallState, Leg } from '#appliance/call-control/calls/model/call-types.js';
 import { cases } from '#test/support/cases.js';
-import { AGENT, HELD, PATIENT, SINCE_MS, TALKING } from '../../emergency/call-states.js';
+import { AGENT, HELD, PATIENT, REQUEUED, SINCE_MS, TALKING } from '../../emergency/call-states.js';
 
 interface Given {
   readonly call?: Partial<CallState>;
@@ -78,5 +78,18 @@ cases(
       undefined,
     ],
     ['is no outcome in an ordinary call', { call: { isEmergency: false } }, undefined],
+  ],
+);
+
+cases(
+  "an agent's word",
+  ([before, after]: readonly [CallState, CallState]) => isWordOutdated(before, after),
+  [
+    ['lasts through a hold', [TALKING, HELD], false],
+    ['lasts while the caller keeps ringing', [REQUEUED, REQUEUED], false],
+    ['lasts until the call ends', [TALKING, { ...TALKING, name: 'ended' }], false],
+    ['ends with a new emergency', [{ ...TALKING, isEmergency: false }, TALKING], true],
+    ['ends when the caller needs another person', [TALKING, REQUEUED], true],
+    ['ends when another person has the caller', [{ ...TALKING, name: 'connecting' }, TALKING], true],
   ],
 );

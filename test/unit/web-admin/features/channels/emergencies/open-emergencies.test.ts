@@ -100,6 +100,13 @@ const taken = (agoMs: number) => ({ owner: 'li', taken_wall_ms: NOW_MS - agoMs }
 const opened = (agoMs: number) => ({ created_wall_ms: NOW_MS - agoMs });
 const CHAT = { channel: 'chat' };
 const OPEN = 'emergencyOpen critical';
+const DUE = 'emergencyOutcomeDue warning';
+const talked = (afterMs: number) =>
+  report(afterMs, 9).map((one) => ({
+    ...one,
+    entry: { ...one.entry, id: 'd', phone: ROW.phone },
+    talkWallMs: NOW_MS + afterMs,
+  }));
 const DR_NODE = { nodeId: 'd', location: 'dr', isDrServing: true, isControlReachable: true };
 
 cases(
@@ -136,7 +143,24 @@ cases(
     ['is not silenced by a time far in the future', { row: { ...CHAT, ...taken(-900_000) } }, OPEN],
     ['waits five minutes for a callback', { row: { ...CHAT, ...opened(299_999) }, calls: [CALLBACK] }, ''],
     ['waits no longer for a callback', { row: { ...CHAT, ...opened(300_000) }, calls: [CALLBACK] }, OPEN],
-    ['waits no longer for a new call', { row: { ...CHAT, ...opened(300_000) }, calls: [AGAIN_CALL] }, OPEN],
+    [
+      'waits no longer for a new call to be answered',
+      { row: { ...CHAT, ...opened(300_000) }, calls: [{ ...WAITING, callId: 'd' }] },
+      OPEN,
+    ],
+    [
+      'is a warning during that conversation',
+      { row: { ...CHAT, ...opened(300_000) }, calls: [AGAIN_CALL] },
+      DUE,
+    ],
+    ['is a warning after a conversation', { row: { ...CHAT, has_talked: 1 } }, DUE],
+    ['is a warning before the store knows of the conversation', { row: CHAT, reports: talked(1) }, DUE],
+    ['stays critical after an earlier conversation', { row: CHAT, reports: talked(0) }, OPEN],
+    [
+      'is not critical for a rejected call after a conversation',
+      { row: { reason: 'rejected', has_talked: 1 } },
+      'emergencyRejected warning',
+    ],
     ['is raised for a group', { otherRows: FLOOD }, OPEN],
     ['is left to a promoted DR site', { row: CHAT, nodes: [OWN_NODE, DR_NODE] }, ''],
     [

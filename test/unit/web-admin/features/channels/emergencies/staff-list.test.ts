@@ -186,18 +186,38 @@ cases(
   ],
 );
 
-const helped = (row: object = {}): Given => ({ otherRows: [{ ...ROW, id: 'f', ...CLOSED, ...row }] });
+const LATER = { ...TALKING, callId: 'd', direction: 'inbound', emergency: null };
 
 cases(
-  'the hint that someone at the number was helped',
-  async (given: Given, t) => (await list(given, t)).open[0]?.isNumberHelped,
+  'an entry whose number has called again',
+  async (given: Given, t) => (await list(given, t)).open.map((one) => [one.isNumberHelped, one.isOwnCaller]),
   [
-    ['follows a later conversation', helped(), true],
-    ['follows a callback', helped({ outcome: 'calledBack' }), true],
-    ['does not follow an earlier conversation', helped({ closed_wall_ms: NOW_MS }), false],
-    ['does not follow another outcome', helped({ outcome: 'unreachable' }), false],
-    ['is not for another number', helped({ phone: dataKey.encrypt('emergencies.phone', '139') }), false],
-    ['is not for withheld numbers', { ...helped({ phone: null }), row: { phone: null } }, false],
-    ['is not shown while the patient waits', { ...helped(), calls: [WAITING] }, false],
+    ['has no hint until a conversation', {}, [[false, false]]],
+    ['says that there was one', { row: { has_talked: 1 } }, [[true, false]]],
+    [
+      'does not say so while the patient waits',
+      { row: { has_talked: 1 }, calls: [WAITING] },
+      [[false, false]],
+    ],
+    [
+      'is shown to the agent of the later call, in any department',
+      { actor: { ...STRANGER, name: 'one' }, calls: [LATER] },
+      [[false, true]],
+    ],
+    [
+      'is not shown to an agent there who dials the number',
+      { actor: { ...STRANGER, name: 'one' }, calls: [{ ...LATER, direction: 'outbound' }] },
+      [],
+    ],
+    ['is not shown to another agent there', { actor: STRANGER, calls: [LATER] }, []],
+    [
+      'is not shown for withheld numbers',
+      {
+        actor: { ...STRANGER, name: 'one' },
+        row: { phone: null },
+        calls: [{ ...LATER, caller: { kind: 'trunk' } }],
+      },
+      [],
+    ],
   ],
 );

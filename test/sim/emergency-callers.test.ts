@@ -1,0 +1,125 @@
+/**
+ * Follows one caller through calls and callbacks, with ordinary behaviour: redials, wrong numbers, mailboxes, hold and any cause
+ * code, with and without the agent's word. It checks both sides: no emergency is dropped, and nobody is pestered.
+ */
+import type { Rng } from '#cluster/base/rng.js';
+import { encryptEmergency, planEmergencyReport } from '#cluster/store/emergency-rows.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import type { ModelLeg } from '#test/support/sim/emergency-sites.js';
+import { AGENT, NightShift, PATIENT } from '#test/support/sim/night-shift.js';
+import { assert, spec } from '#test/support/spec.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+import { openTables, readLines } from '#test/support/store/test-tables.js';
+
+const RUNS = 80;
+const CONTACTS_MAX = 12;
+
+function drawContact(rng: Rng) {
+  return {
+    isAnswered: rng.fraction() < 0.7,
+    // In a callback, 5 s is a wrong number or a mailbox.
+    talkMs: rng.pick([300, 5000, 5000, 12_000]),
+    isHeld: rng.fraction() < 0.15,
+    cause: rng.pick([16, 16, 31, rng.integer(1, 127)]),
+    word: rng.fraction() < 0.2 ? rng.pick(['#1', '#2', '##', '991', '992', '993']) : '',
+  };
+}
+type Contact = ReturnType<typeof drawContact>;
+
+/** What the people involved know, since the caller's latest call. */
+interface Owed {
+  readonly callbacks: number;
+  /** The entry of that call. `critical` if nobody has spoken with the caller since. */
+  readonly entry: 'closed' | 'toDo' | 'critical';
+  /** Whether the entries of the caller's earlier calls may still be open, or even critical. */
+  readonly earlier: 'closed' | 'toDo' | 'critical';
+}
+
+function expectAfter({ isAnswered, talkMs, isHeld, cause, word }: Contact, before?: Owed): Owed {
+  if (isAnswered && word !== '') return { callbacks: 0, entry: 'closed', earlier: 'closed' };
+  const hasTalked = isAnswered && talkMs >= (before === undefined ? 5000 : 12_000);
+  const isCut = isHeld || cause !== 16;
+  if (before === undefined) {
+    if (!hasTalked) return { callbacks: 3, entry: 'critical', earlier: 'critical' };
+    return { callbacks: Number(isCut), entry: isCut ? 'critical' : 'closed', earlier: 'toDo' };
+  }
+  if (!hasTalked) return { ...before, callbacks: before.callbacks - 1 };
+  return { callbacks: Number(isCut && before.earlier === 'critical'), entry: 'toDo', earlier: 'toDo' };
+}
+
+async function talk(site: NightShift, agent: ModelLeg, patient: ModelLeg, contact: Contact): Promise<void> {
+  const { talkMs, isHeld, cause, word } = contact;
+  await site.clock.advance(talkMs);
+  if (isHeld) await site.hold(agent);
+  if (word.startsWith('#')) await site.press(agent, word);
+  await site.bye(patient, `Q.850;cause=${String(cause)}`);
+  if (word.startsWith('9')) await site.enterCode(word);
+}
+
+async function callIn(site: NightShift, contact: Contact): Promise<void> {
+  const caller = site.callIn();
+  await site.clock.advance(1000);
+  if (contact.isAnswered) await talk(site, await site.pickUp(AGENT), caller, contact);
+  else await site.bye(caller);
+}
+
+async function callBack(site: NightShift, contact: Contact): Promise<void> {
+  if (!contact.isAnswered) site.busy.add(PATIENT);
+  const agent = await site.pickUp(AGENT);
+  if (contact.isAnswered) await talk(site, agent, await site.pickUp(PATIENT), contact);
+  site.busy.clear();
+}
+
+/** Returns the states of the caller's entries, oldest first. */
+async function readEntries(site: NightShift, store: StorePort): Promise<readonly string[]> {
+  const reports = site.nodes.a.emergencyReports.splice(0);
+  const statements = reports.flatMap((one) =>
+    planEmergencyReport({ ...one, entry: encryptEmergency(dataKey, one.entry) }),
+  );
+  if (statements.length > 0) await store.execute(statements, 5000);
+  const state = "iif(outcome IS NOT NULL, 'closed', iif(has_talked, 'toDo', 'critical'))";
+  const lines = await readLines(store, `SELECT created_wall_ms, ${state} FROM emergencies`);
+  return lines.map((line) => line.split(' ')[1]!);
+}
+
+/** @returns What went wrong. */
+async function play(rng: Rng, store: StorePort): Promise<string | undefined> {
+  const ranks = ['closed', 'toDo', 'critical'];
+  const site = await new NightShift().start();
+  const story: object[] = [];
+  let owed: Owed | undefined;
+  while (story.length < CONTACTS_MAX) {
+    const [contact, dials] = [drawContact(rng), owed === undefined || rng.fraction() < 0.3];
+    if (!dials && owed?.callbacks === 0) break;
+    // The model's phones do not renew their registrations.
+    site.nodes.a.register(AGENT, String(story.length));
+    story.push({ dials, ...contact });
+    await (dials ? callIn(site, contact) : callBack(site, contact)).catch((cause: unknown) => {
+      throw new Error(`${String(cause)} in ${JSON.stringify(story)}`);
+    });
+    owed = expectAfter(contact, dials ? undefined : owed);
+    await site.clock.advance(1000);
+    const entries = await readEntries(site, store);
+    const worstEarlier = Math.max(0, ...entries.slice(0, -1).map((one) => ranks.indexOf(one)));
+    const waiting = site.callbacks.filter(({ isGivenUp }) => isGivenUp !== true).length;
+    const isRight =
+      waiting === Math.min(1, owed.callbacks) &&
+      entries.at(-1) === owed.entry &&
+      worstEarlier <= ranks.indexOf(owed.earlier);
+    if (!isRight) return JSON.stringify({ owed, waiting, entries, story });
+  }
+  return undefined;
+}
+
+spec('an emergency caller', { deadlineMs: 120_000 }, (it) => {
+  it('is called back three times before a conversation and once after a cut one, and is critical only until then', async (t) => {
+    const store = await openTables(t, ['emergencies', 'calls']);
+    const violations: string[] = [];
+    for (let run = 0; run < RUNS; run += 1) {
+      await store.execute([['DELETE FROM emergencies']], 5000);
+      const violation = await play(t.rng, store);
+      if (violation !== undefined) violations.push(violation);
+    }
+    assert.equal(violations.slice(0, 3), []);
+  });
+});
