@@ -31,7 +31,7 @@ export const EMERGENCIES_TABLES = defineTables({
   ],
   migrations: {
     // Whether someone at the number has spoken with a person since the call.
-    71: ['ALTER TABLE emergencies ADD COLUMN has_talked INTEGER NOT NULL DEFAULT 0'],
+    72: ['ALTER TABLE emergencies ADD COLUMN has_talked INTEGER NOT NULL DEFAULT 0'],
   },
   tables: {
     emergencies: {
