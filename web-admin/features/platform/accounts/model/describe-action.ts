@@ -2,6 +2,7 @@
 import { findGrantTerms } from '#appliance/business/patients/access/model/standing-grants.js';
 import type { TextKey, Translator } from '#web-admin/ui/messages.js';
 import { describeSignIn } from './describe-sign-in.js';
+import { describeWeakenings } from './describe-weakenings.js';
 
 /** Returns undefined for a kind that only another release knows. */
 export function describeAction(
@@ -12,6 +13,8 @@ export function describeAction(
   if (word('approvalAction', kind) === kind) return undefined;
   if (kind === 'changeSignIn')
     return t('approvalAction.changeSignIn', { subject: describeSignIn(subject, { word, department }) });
+  if (kind === 'weakerCheck')
+    return t('approvalAction.weakerCheck', { subject: describeWeakenings(subject, { word }) });
   const terms = kind === 'standingGrant' ? findGrantTerms(subject) : undefined;
   if (terms === undefined) return t(`approvalAction.${kind}` as TextKey, { subject });
   const { role, access, days } = terms;
