@@ -79,6 +79,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
   },
   access: {
     sources: [
+      'appliance/business/base/new-destination.ts',
       'appliance/business/patients/access/',
       'appliance/business/patients/connectors/interfaces/config-changes.ts',
       'appliance/business/telephony/sip-traces/read-trace.ts',

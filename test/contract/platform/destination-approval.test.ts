@@ -1,5 +1,5 @@
 /** One operator tries to redirect patient data and one-time codes, with the real routes and business process. */
-import { readSmsSettings } from '#appliance/business/channels/sms/index.js';
+import { addCallbackToken, readSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { readSurveySettings, saveSurveySettings } from '#appliance/business/channels/surveys/index.js';
 import { readConsentSettings, saveConsentSettings } from '#appliance/business/patients/consents/index.js';
 import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
@@ -188,6 +188,7 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
       { body: 'copyTo=13911112222' },
       { account: 'mine' },
       { secret: 'mine' },
+      { hasCountryCode: true },
       { kind: 'smpp', host: 'other.example', port: 2775 },
     ];
     const reportPortal = { url: 'https://other.example/{token}', key: 'ab'.repeat(32) };
@@ -199,6 +200,36 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
       ...changes.map((change) => ({ gateway: { ...gateway, ...change } })),
     );
     assert.is(await saveSms({ perSecond: 5 }), 'done');
+  });
+
+  it('for SMS shows its approver where a request would send the codes, but no token', async () => {
+    const url = 'https://sms.example/send?to={number}&t={text}&dlr={token}';
+    const gateway = { kind: 'http', url, secret: 's3cret', callbackSources: ['10.0.0.1'] };
+    await approveOnly(saveSms, { gateway });
+    const token = await addCallbackToken(node.admin, 'test');
+    const reportPortal = {
+      url: 'https://portal.example/go?to=https://mine.example/{token}',
+      key: 'ab'.repeat(32),
+    };
+    for (const [change, line] of [
+      [
+        { url: url.replace('{number}', '{number},13911112222') },
+        '?to={number},13911112222&t={text}&dlr={token}',
+      ],
+      [{ url: url.replace('{text}', '{text}{token}{secret}') }, '&t={text}{token}{secret}&'],
+      [{ body: '{"cc":"13911112222",\n"key":"s3cret"}' }, 'body: {"cc":"13911112222", ⏎ "key":"…"}'],
+      [{ replyFromName: 'text' }, 'replyFromName: text'],
+      [{ callbackSources: ['10.0.0.2'] }, 'callbackSources: 10.0.0.1 → 10.0.0.2'],
+      [{ secret: 'other-s3cret', authorization: 'Bearer s3cret' }, 'secret: ******** → ********'],
+      [{}, `reportPortal: ${reportPortal.url}`],
+    ] as const) {
+      assert.is(await saveSms({ gateway: { ...gateway, ...change }, reportPortal }), WAITS);
+      const subjects = panel.identity.options.cache.approvals.map(({ summary }) => summary);
+      assert.match(subjects.join('\n'), line);
+      await approvePending(panel);
+    }
+    const kept = JSON.stringify([panel.identity.options.cache.approvals, panel.store.entries]);
+    for (const secret of ['s3cret', token.slice(-8)]) assert.not.match(kept, secret);
   });
 
   it('gets no saved secret in a connection test until it is approved', async (t) => {

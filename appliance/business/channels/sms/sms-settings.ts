@@ -9,7 +9,15 @@ import { configHints } from '#cluster/schema/hints.js';
 import type { SmsGatewaySettings, SmsSettings } from '#cluster/schema/sms.js';
 import type { Problem } from '#cluster/schema/problems.js';
 import type { BusinessClientContext, DataContext } from '../../base/context.js';
-import { describeNewDestination, type Receiver } from '../../base/new-destination.js';
+import {
+  describeNewDestination,
+  hideKeys,
+  hideKeySegment,
+  listChangedFields,
+  showChange,
+  showUrl,
+  type Receiver,
+} from '../../base/new-destination.js';
 import { readNumberPlan } from '../../base/number-plan-source.js';
 import { defineSettings, type SettingsEdit, type Versioned } from '../../base/settings.js';
 import { businessErrors } from '../../errors.js';
@@ -126,11 +134,20 @@ function addressOf({ kind, host, port, url }: SmsGatewaySettings): string {
 
 /**
  * Another account or secret at the same provider is another reader, and a request can name another recipient. With the
- * success text, test messages could spell out a token or a secret that the gateway repeats in its response.
+ * success text, test messages could spell out a token or a secret that the gateway repeats in its response. Without its
+ * country code, a number can be another country's.
  */
 function receiverOf({ gateway, reportPortal }: SmsSettings): Receiver {
-  const { hasCountryCode, isOneWay, callbackSources, ...receiver } = gateway;
+  const { isOneWay, callbackSources, ...receiver } = gateway;
   return { ...receiver, callbackSources: callbackSources?.join(' '), reportPortal: reportPortal?.url };
+}
+
+function showField(field: string, value: Receiver[string]): string | undefined {
+  if (value === undefined || value === '') return undefined;
+  if (field === 'secret' || field === 'authorization') return '********';
+  if (field === 'caCertificate') return 'PEM';
+  if (field === 'url' || field === 'reportPortal') return showUrl(String(value), hideKeySegment);
+  return field === 'body' ? hideKeys(String(value)) : String(value);
 }
 
 /** Lists what would let one person write to more patients, choose the words that many get, or keep a link open for longer. */
@@ -279,21 +296,17 @@ export async function findNewSmsDestination(
 ): Promise<string | null> {
   const saved = await smsSettings.read(context);
   const settings = await smsSettings.accept(context, edit, saved);
-  const { kind, host, port, url, account, callbackSources = [] } = settings.gateway;
+  const { kind, host, port, url, account = '' } = settings.gateway;
   const address = usesCallbacks(kind) ? originOf(url) : [host, port].join(':');
-  const widenings = listWidenings(saved.settings, settings);
-  const shown = [
-    kind,
-    address,
-    account,
-    originOf(settings.reportPortal?.url),
-    callbackSources.length === 0 ? '' : `callbackSources: ${callbackSources.join(' ')}`,
-    ...Object.entries(widenings).map(([name, value]) => `${name}: ${value}`),
-  ];
-  return describeNewDestination(context.dataKey, shown, receiverOf(saved.settings), {
-    ...receiverOf(settings),
-    ...widenings,
-  });
+  const withoutTokens = (one: SmsSettings): Receiver =>
+    receiverOf({ ...one, gateway: replaceInRequest(one.gateway, listTokens(saved), TOKEN) });
+  const before = withoutTokens(saved.settings);
+  const after = { ...withoutTokens(settings), ...listWidenings(saved.settings, settings) };
+  const lines = listChangedFields(before, after).map((field) =>
+    showChange(field, showField(field, before[field]), showField(field, after[field])),
+  );
+  const shown = [`${kind} ${address} ${account}`.trim(), ...lines].join('\n');
+  return describeNewDestination(context.dataKey, shown, before, after);
 }
 
 /**

@@ -91,6 +91,6 @@ export async function findNewModelDestination(
   const kept = Object.entries(receiverOf(saved.settings)).filter(([name]) => Boolean(next[name]));
   const uses = Object.entries(settings.uses).flatMap(([use, isOn]) => (isOn ? use : []));
   const servers = [settings.language, settings.voice].map((one) => one && `${one.url} “${one.model}”;`);
-  const shown = [...servers, `uses: ${uses.join(', ') || 'none'}`];
+  const shown = [...servers, `uses: ${uses.join(', ') || 'none'}`].filter(Boolean).join(' ');
   return describeNewDestination(context.dataKey, shown, Object.fromEntries(kept), next);
 }

@@ -435,8 +435,8 @@ export const messages = {
     zh: '短信会排队等待直至过期。请打开“接入管理 → 短信”页查看原因，并发送测试短信。',
   },
   'approvalAction.smsDestination': {
-    en: 'Send SMS, including one-time codes, with these settings: {subject}',
-    zh: '按以下设置发送短信（含验证码）：{subject}',
+    en: 'Send SMS, including one-time codes, with these settings. Refuse a request that adds a recipient, puts the token or the secret into the text, or has a parameter that you cannot explain: {subject}',
+    zh: '按以下设置发送短信（含验证码）。若请求中多出收件号码、把 token 或 secret 写入短信内容，或含有无法解释的参数，请拒绝：{subject}',
   },
   'approvalAction.smsToken': {
     en: 'Create a token with which this gateway reports patients’ replies; the approver then takes half of it under “SMS”: {subject}',

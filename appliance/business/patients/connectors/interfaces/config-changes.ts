@@ -4,7 +4,7 @@
  */
 import { OPERATIONS } from '#cluster/schema/his-catalogue.js';
 import type { InterfaceConfig, MappedConfig } from '#cluster/schema/interfaces.js';
-import { showUrl } from '../../../base/new-destination.js';
+import { showChange, showUrl } from '../../../base/new-destination.js';
 
 export interface ConfigChange {
   /** Such as `operations.findPatients.fields.id`. */
@@ -20,8 +20,6 @@ const FREE =
 const SETS = /^(uses|inbound\.sources)\./;
 /** A connection test makes no use of these. */
 const UNTESTED = /^(uses|inbound|requests|operations(?!\.test\b))\./;
-/** A line break, or a character that is invisible or reverses the text, could hide a part of a value from the approver. */
-const UNPRINTABLE = /[\p{C}\p{Zl}\p{Zp}]/gu;
 
 /** The members of a list are keyed by their names, so that inserting one changes no other. */
 function membersOf(value: object): readonly (readonly [string, unknown])[] {
@@ -55,20 +53,16 @@ export function listChanges(
     .filter((one) => one.before !== one.after && !(SETS.test(one.path) && one.after === undefined));
 }
 
-function showValue(path: string, value: string | undefined): string {
-  if (value === undefined) return '∅';
+function showValue(path: string, value: string | undefined): string | undefined {
+  if (value === undefined) return undefined;
   if (path === 'secrets.token') return '********';
   if (path === 'caCertificate') return 'PEM';
-  if (/^(url|oauth\.tokenUrl)$/.test(path))
-    return `${showUrl(value) ?? ''}${value.includes('?') ? '?…' : ''}`;
-  return value
-    .replaceAll(/\s*\n\s*/g, ' ⏎ ')
-    .replaceAll(UNPRINTABLE, (one) => `\\u{${one.codePointAt(0)?.toString(16) ?? ''}}`);
+  return /^(url|oauth\.tokenUrl)$/.test(path) ? showUrl(value) : value;
 }
 
-/** Returns a line for the approver. Secrets are left out, and so is the query of a URL, which may contain a key. */
+/** Returns a line for the approver, without secrets. */
 export function describeChange({ path, before, after }: ConfigChange): string {
-  return `${path}: ${before === undefined ? '' : `${showValue(path, before)} → `}${showValue(path, after)}`;
+  return showChange(path, showValue(path, before), showValue(path, after));
 }
 
 /**

@@ -51,9 +51,9 @@ cases<Given>(
       ['operations.listSlots.template: a ⏎ b\\u{202e}'],
     ],
     [
-      'that a URL has a query, but not its key',
-      [{ url: `${ADDRESS}?key=k` }],
-      [`url: ${ADDRESS} → ${ADDRESS}?…`],
+      'the query of a URL, but not its key',
+      [{ url: `${ADDRESS}?key=k&campus=2` }],
+      [`url: ${ADDRESS} → ${ADDRESS}?key=…&campus=2`],
     ],
     ['a new CA', [{ caCertificate: 'c' }], ['caCertificate: PEM']],
     ['that a token changes', [{ secrets: { token: 't' } }, PUSH], ['secrets.token: ******** → ********']],
