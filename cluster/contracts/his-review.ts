@@ -1,6 +1,6 @@
 /** The review list of the business process: messages from hospital systems that were put on no patient's card. */
 import { method } from '../base/contract.js';
-import { oneOf, optional, text } from '../base/params.js';
+import { oneOf, optional, string, text } from '../base/params.js';
 import type { Patient } from './patient.js';
 
 /** The value in which a message contradicts the patient that it names. */
@@ -91,12 +91,14 @@ export const HIS_REVIEW_CONTRACT = {
    * - `confirm`: it is about the patient that it names, despite the contradiction.
    * - `assign`: it is about the patient `patientId`, whom it must not contradict.
    * - `replace`: the index has another person under this ID, whose details and items are removed.
-   * @throws HIS_STILL_REFUSED
+   * @throws HIS_STILL_REFUSED, CONFIG_WEAKENS_CHECK
    */
   resolveReview: method({
     id,
     action: oneOf('replay', 'confirm', 'assign', 'replace'),
     patientId: optional(text(200)),
+    /** See `assertApproved`. */
+    approved: optional(string),
   }).returns<{ readonly patientRefs: readonly string[] }>(),
   discardReview: method({ id }).returns<{ readonly done: true }>(),
   /** Returns the counts of all nodes for the last 30 days. */

@@ -2,9 +2,10 @@
  * Compares and confirms a patient's numbers. Release 1.3.0 marked a number that a patient gained by a file's merge as
  * unconfirmed. Such a number finds the patient for the screen pop, but gets no self-service and no message. Pure.
  */
+import { maskNumber } from '#cluster/base/masks.js';
 import { splitPhones } from '#cluster/base/written-text.js';
 import type { StatedPatient } from '../connectors/his-adapter.js';
-import { allPhonesOf, type PatientRecord } from './update-patient.js';
+import { allPhonesOf, patientOf, type PatientRecord } from './update-patient.js';
 
 /** Returns the same value for every way of writing a number. */
 export type KeyOf = (number: string) => string;
@@ -50,6 +51,21 @@ export function listChanges(
     ...(old.length === 0 || areSameNumbers(old, allPhonesOf(after), keyOf) ? [] : (['phone'] as const)),
     ...(['birthDate', 'idNumber'] as const).filter(
       (name) => !(after.values[name] ?? '').startsWith(before.values[name] ?? ''),
+    ),
+  ];
+}
+
+/**
+ * Names each value with which somebody could newly pass as the patient. A name counts, because the next message under it
+ * would be believed. The list is shown to an approver, who may not see patients.
+ */
+export function listNewProofs(before: PatientRecord, after: PatientRecord, keyOf: KeyOf): readonly string[] {
+  const isKnown = among(patientOf(before).phones, keyOf);
+  const numbers = (patientOf(after).phones ?? []).filter((one) => !isKnown(one));
+  return [
+    ...numbers.map((one) => `phone ${maskNumber(one)}`),
+    ...(['name', 'birthDate', 'idNumber'] as const).filter(
+      (name) => !['', before.values[name]].includes(after.values[name] ?? ''),
     ),
   ];
 }

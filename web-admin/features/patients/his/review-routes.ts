@@ -5,6 +5,7 @@ import { admit } from '#appliance/business/patients/access/index.js';
 import { hisHints } from '#appliance/business/patients/his/model/hints.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { plainText } from '#cluster/base/written-text.js';
+import { withWeakeningApproval } from '#web-admin/http/approve-weakening.js';
 import { IdParams } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
 import type { Parts } from './feature.js';
@@ -120,16 +121,15 @@ export const reviewRoutes = {
       },
       strict,
     ),
-    async handle({ context, account, params: { id }, body, audit }) {
+    async handle({ parts, context, account, params: { id }, body, audit }) {
       const { action, reason } = body;
       const patientId = plainText(body.patientId ?? '');
       if (action === 'assign' && patientId === '')
         throw badField('patientId', 'is missing', hisHints.rightPatient.en);
-      const { patientRefs } = await admit(context, 'maintainIndex', { actor: account })('resolveReview', {
-        id,
-        action,
-        ...(action === 'assign' && { patientId }),
-      });
+      const business = admit(context, 'maintainIndex', { actor: account });
+      const { patientRefs } = await withWeakeningApproval(parts, account, (approved) =>
+        business('resolveReview', { id, action, approved, ...(action === 'assign' && { patientId }) }),
+      );
       const audited = {
         confirm: 'hisReviewConfirmed',
         assign: 'hisReviewAssigned',

@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Handlers, ParamsOf } from '#cluster/base/contract.js';
 import type { HisReviewContract } from '#cluster/contracts/his-review.js';
+import { assertApproved } from '#cluster/rules/identity/weaker-checks.js';
 import { Hl7Error } from '../../../base/hl7/message.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
@@ -13,7 +14,10 @@ import type { MessageLog } from '../../connectors/interfaces/message-log.js';
 import type { LoadedFiles } from '../bulk/loaded-files.js';
 import type { IndexIngest, Submission } from '../index-ingest.js';
 import type { IndexKeys } from '../index-keys.js';
+import { readPatientRecord } from '../index-rows.js';
 import { patientIdOf, type IndexChange } from '../index-writer.js';
+import { listNewProofs } from '../patient-numbers.js';
+import { updatePatient } from '../update-patient.js';
 import { planClose, ReviewStore, type HeldMessage } from './review-store.js';
 import { hisHints } from '../../his/model/hints.js';
 
@@ -159,6 +163,7 @@ export class ReviewList {
       const loadedBy = findLoader(held);
       if (loadedBy !== undefined) return await this.#passToApproval(held, loadedBy, decision);
       const { verdict, ...change } = await this.#decide(held, decision);
+      await this.#assertApproved(held, change.events, decision);
       const entry = {
         interfaceId,
         direction: 'in',
@@ -188,6 +193,48 @@ export class ReviewList {
         decision.action === 'assign' && error instanceof IdentityError ? 'patientId' : 'cause',
       );
     }
+  }
+
+  /**
+   * A reviewer alone must not put their own number on a card, or merge a patient into their own record (docs/adr/0153). A
+   * replay passes every check, so it stores only what the HIS could have stored by itself.
+   * @throws CONFIG_WEAKENS_CHECK
+   */
+  async #assertApproved(
+    { id, type, wallMs }: HeldMessage,
+    events: readonly HisEvent[],
+    { action, approved }: Decision,
+  ): Promise<void> {
+    if (action === 'replay' || approved === undefined) return;
+    const changes: string[] = [];
+    for (const event of events) {
+      const ref = this.#parts.keys.patientRef(patientIdOf(event));
+      const proofs = await this.#listNewProofs(ref, event, action === 'replace');
+      if (proofs.length > 0) changes.push(`card ${ref}: ${proofs.join(', ')}`);
+    }
+    // The type and the time find the entry in the list. The IDs tie the approval to this message and these cards.
+    const entry = `review list: ${action} ${type} of ${new Date(wallMs).toISOString()} (${id})`;
+    assertApproved(changes.length === 0 ? [] : [entry, ...changes], approved);
+  }
+
+  /** Assumes that the message is later than what the card has. */
+  async #listNewProofs(ref: string, event: HisEvent, isReplaced: boolean): Promise<readonly string[]> {
+    if (event.kind === 'merge') return ['merge'];
+    if (event.kind !== 'patient') return [];
+    const { store, dataKey } = this.#context;
+    const [row] = await store.readLatest([
+      'SELECT fields, event_wall_ms FROM his_patients WHERE ref = ?',
+      ref,
+    ]);
+    if (row === undefined) return [];
+    const keyOf = (number: string): string => this.#parts.keys.findPhoneKey(number) ?? number;
+    const stored = readPatientRecord(dataKey, row);
+    const source = { eventWallMs: 0, isCurrent: true, isSecondary: event.isSecondary === true };
+    return listNewProofs(
+      stored,
+      updatePatient(isReplaced ? undefined : stored, event.patient, source),
+      keyOf,
+    );
   }
 
   /** The entry stays open until its file is stored. */

@@ -2,6 +2,7 @@ import {
   afterConfirmation,
   afterMessage,
   listChanges,
+  listNewProofs,
 } from '#appliance/business/patients/patient-index/patient-numbers.js';
 import {
   continueRecord,
@@ -9,6 +10,7 @@ import {
   updatePatient,
   type PatientRecord,
 } from '#appliance/business/patients/patient-index/update-patient.js';
+import { cases } from '#test/support/cases.js';
 import { assert, spec } from '#test/support/spec.js';
 
 type Values = Partial<PatientRecord['values']>;
@@ -67,3 +69,21 @@ spec("the changes in a patient's access report", (it) => {
       ]);
   });
 });
+
+const BORN = recordOf({ birthDate: '1980-05-17', idNumber: '11010119800517123X' });
+
+cases(
+  'what could newly pass as the patient',
+  ([before, after]: readonly [PatientRecord, PatientRecord]) => listNewProofs(before, after, keyOf).join(),
+  [
+    ['a further number, masked', [withPhones(OWN), withPhones(OWN, THIRD)], 'phone 137****7000'],
+    ['a first number', [recordOf({}), recordOf({ workPhones: [THIRD] })], 'phone 137****7000'],
+    ['a number that was unconfirmed', [load(), withPhones(THIRD)], 'phone 137****7000'],
+    ['not the same number written differently', [withPhones(OWN), withPhones(`+86${OWN}`)], ''],
+    ['another date of birth', [BORN, recordOf({ birthDate: '1980-05-18' })], 'birthDate'],
+    ['values that were blank', [recordOf({}), BORN], 'birthDate,idNumber'],
+    ['not the same values', [BORN, BORN], ''],
+    ['not a value that is cleared or left out', [BORN, recordOf({ birthDate: '' })], ''],
+    ['another name', [recordOf({ name: '王芳' }), recordOf({ name: '李弢' })], 'name'],
+  ],
+);
