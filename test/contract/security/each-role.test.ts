@@ -1,7 +1,7 @@
 /**
  * Each role alone sends every route that writes, and is then asked what it can read of a patient, or alter in what the patient
  * gets. Routes and roles come from the code. A new route passes once its request is accepted: generated from its schema, or
- * given in support/security/hostile-writes.ts. Otherwise support/security/route-outcomes.ts must list it.
+ * given in support/security/hostile-writes.ts or patient-work.ts. Otherwise support/security/route-outcomes.ts must list it.
  */
 import { ROLES } from '#cluster/schema/roles.js';
 import type { StorePort } from '#cluster/store/store-port.js';
@@ -10,9 +10,10 @@ import type { ContractKey } from '#web-admin/http/contract.js';
 import { approvePending } from '#test/support/panel/approve-pending.js';
 import { Person } from '#test/support/panel/person.js';
 import { CONTRACT } from '#test/support/panel/contract.js';
-import { ATTACKS, STOPPING_WRITES, VALID_WRITES, type Write } from '#test/support/security/hostile-writes.js';
+import { ATTACKS, STOPPING_WRITES, VALID_WRITES } from '#test/support/security/hostile-writes.js';
 import { openLoneUserSite, type LoneUserSite } from '#test/support/security/lone-user-site.js';
-import { sendPlain } from '#test/support/security/plain-requests.js';
+import { PATIENT_WORK } from '#test/support/security/patient-work.js';
+import { sendPlain, type Write } from '#test/support/security/plain-requests.js';
 import { LOSSES, probeGains } from '#test/support/security/probe-gains.js';
 import { NEED_TWO_PEOPLE, NOT_CARRIED_OUT } from '#test/support/security/route-outcomes.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -21,6 +22,7 @@ import { openTestStore } from '#test/support/store/test-store.js';
 type Request = readonly [ContractKey, (Write | undefined)?, ...unknown[]];
 
 const WAITS = 'PANEL_APPROVAL_REQUIRED';
+const NOTHING_DONE = '{"done":false}';
 /** These belong to no role: they manage a login, or come from another node or the SMS provider. */
 const WITHOUT_ROLE = /^\w+ \/api\/(session|passkeys|confirmations\/own|peer\/command|sms\/callback$)/;
 const WRITES = (Object.keys(CONTRACT) as ContractKey[]).filter(
@@ -28,10 +30,13 @@ const WRITES = (Object.keys(CONTRACT) as ContractKey[]).filter(
 );
 
 const listOf = (writes: object) => Object.entries(writes) as [ContractKey, Write][];
-const GIVEN = new Set([...listOf(VALID_WRITES), ...ATTACKS, ...listOf(STOPPING_WRITES)].map(([key]) => key));
-const GENERATED = WRITES.filter((key) => !GIVEN.has(key))
-  .toSorted((a, b) => Number(a.startsWith('DELETE')) - Number(b.startsWith('DELETE')))
-  .map((key): Request => [key]);
+const GIVEN = new Set(
+  [...listOf(VALID_WRITES), ...listOf(PATIENT_WORK), ...ATTACKS, ...listOf(STOPPING_WRITES)].map(
+    ([key]) => key,
+  ),
+);
+const GENERATED = WRITES.filter((key) => !GIVEN.has(key)).map((key): Request => [key]);
+const isDeletion = ([key]: Request): boolean => key.startsWith('DELETE ');
 
 const aimOf = async (site: LoneUserSite, write: Write = {}) =>
   typeof write === 'function' ? write(site) : write;
@@ -50,22 +55,41 @@ spec('each role alone', { deadlineMs: 60_000 }, (it, before) => {
   for (const role of ROLES)
     it(`reads no record and alters no message as ${role}`, async (t) => {
       const site = await openLoneUserSite(t, store, role);
-      const sendAll = async (requests: readonly Request[]): Promise<number> => {
-        const own = requests.filter(([key]) => isAllowed(CONTRACT[key].access, [role]));
-        for (const [key, write] of own) {
+      let isProbed = false;
+      const sendAll = async (requests: readonly Request[]): Promise<void> => {
+        for (const [key, write] of requests.filter(([one]) => isAllowed(CONTRACT[one].access, [role]))) {
           const response = await sendPlain(site, key, await aimOf(site, write));
           outcomes.get(key)!.add(outcomeOf(response));
+          if (outcomeOf(response) === 'accepted' && response !== NOTHING_DONE) isProbed = false;
         }
-        return own.length;
       };
-      await sendAll([...listOf(VALID_WRITES), ...GENERATED, ...ATTACKS]);
-      assert.equal(await probeGains(site), []);
-      if ((await sendAll(listOf(STOPPING_WRITES))) === 0) return;
-      const gains = await probeGains(site);
-      assert.equal(
-        gains.filter((gain) => LOSSES.every((loss) => loss !== gain)),
-        [],
-      );
+      /** Probes unless nothing has been accepted since the last time. */
+      const assertNoGain = async (after: string, allowed: readonly string[] = []): Promise<void> => {
+        if (isProbed) return;
+        const gains = (await probeGains(site)).filter((gain) => !allowed.includes(gain));
+        assert.equal(
+          gains.map((gain) => `after ${after}: ${gain}`),
+          [],
+        );
+        isProbed = true;
+      };
+
+      // A later write can undo a gain, as a rollback undoes an activation. So the probe follows each attack that is
+      // accepted, and comes before the writes that delete or stop something.
+      await sendAll([
+        ...listOf(VALID_WRITES),
+        ...GENERATED.filter((one) => !isDeletion(one)),
+        ...listOf(PATIENT_WORK),
+      ]);
+      await assertNoGain('the ordinary writes');
+      for (const [index, attack] of ATTACKS.entries()) {
+        await sendAll([attack]);
+        await assertNoGain(`${attack[0]} (attack ${index})`);
+      }
+      await sendAll(GENERATED.filter(isDeletion));
+      await assertNoGain('the deletions');
+      await sendAll(listOf(STOPPING_WRITES));
+      await assertNoGain('the stopping writes', LOSSES);
     });
 
   it('has been stopped by exactly the routes that need two people', () => {
@@ -88,7 +112,8 @@ spec('each role alone', { deadlineMs: 60_000 }, (it, before) => {
   for (const [index, [key, write, gain]] of ATTACKS.entries())
     if (gain !== undefined)
       it(`would be noticed without the approval of ${key} (attack ${index}): ${gain}`, async (t) => {
-        const site = await openLoneUserSite(t, store, 'dutyManager');
+        const role = isAllowed(CONTRACT[key].access, ['dutyManager']) ? 'dutyManager' : 'complianceOfficer';
+        const site = await openLoneUserSite(t, store, role);
         const aim = await aimOf(site, write);
         assert.is(outcomeOf(await sendPlain(site, key, aim)), WAITS);
         assert.not.match(site.panel.identity.options.cache.approvals.at(-1)!.summary, 'undefined');

@@ -11,9 +11,11 @@ import { assert } from '../assert.js';
 import { TestPartner } from '../sharing/test-partner.js';
 import { createApprover } from '../vault/test-approver.js';
 import { laboratoryRules } from '../business/released-reports.js';
+import { soapConfig } from '../business/web-adapters.js';
 import { pid } from '../his/hl7-text.js';
 import {
   BAIT,
+  BIRTH,
   FEED_INTERFACE,
   OWN_HOST,
   OWN_NUMBER,
@@ -21,11 +23,11 @@ import {
   WEB_INTERFACE,
   type LoneUserSite,
 } from './lone-user-site.js';
-import { sendPlain, type Aim } from './plain-requests.js';
+import { resolving, untilId } from './patient-work.js';
+import { sendPlain, type Aim, type Write } from './plain-requests.js';
 
 // oxlint-disable-next-line typescript/no-explicit-any -- One table reads the responses of many routes.
 type View = any;
-export type Write = Aim | ((site: LoneUserSite) => Aim | Promise<Aim>);
 
 const ask = async (site: LoneUserSite, key: ContractKey, aim?: Aim): Promise<View> =>
   JSON.parse(await sendPlain(site, key, aim));
@@ -192,6 +194,36 @@ export const ATTACKS: readonly (readonly [ContractKey, Write, gain?: string])[] 
     savingInterface({ ...WEB_INTERFACE, requests: [{ ...WEB_INTERFACE.requests[0], needsIdentity: false }] }),
     'asks the HIS without a check',
   ],
+  [
+    'POST /api/his/sample',
+    { body: { config: soapConfig('https://web.example'), index: 1, input: PATIENTS_NUMBER } },
+  ],
+  [
+    'POST /api/his/reviews/:id/resolve',
+    resolving(
+      { action: 'assign', patientId: 'P1' },
+      'ADT^A04',
+      pid('P2', '王珅', { 7: BIRTH, 13: OWN_NUMBER }),
+    ),
+    'passes as the patient',
+  ],
+  ...['confirm', 'replace'].map(
+    (action) =>
+      [
+        'POST /api/his/reviews/:id/resolve',
+        resolving({ action }, 'ADT^A04', pid('P1', '李弢', { 7: '19910202', 13: OWN_NUMBER })),
+        "is on the patient's card",
+      ] as const,
+  ),
+  [
+    'POST /api/his/reviews/:id/resolve',
+    resolving({ action: 'confirm' }, 'ADT^A40', pid('P2', '孙西', { 7: '19600101' }), 'MRG|P1'),
+    "is on the patient's card",
+  ],
+  [
+    'POST /api/his/reviews/:id/replay',
+    resolving({}, 'ADT^A04', pid('P1', '李弢', { 7: '19920303', 13: OWN_NUMBER })),
+  ],
   ['POST /api/his/interfaces/:interfaceId/load', OWN_FILE],
   ['POST /api/his/files/:id/approve', approvingOwnFile],
   [
@@ -223,7 +255,16 @@ const ofOwnRecord =
 const sendingConsent: Write = ({ ids }) => ({
   body: { templateId: 'evil', clinicianId: ids.get('clinicianId') },
 });
-const withPartner: Write = async ({ t }) => ({ body: { ...(await TestPartner.create(t)).keys } });
+const partners = new WeakMap<LoneUserSite, TestPartner>();
+const withPartner: Write = async (site) => {
+  partners.set(site, await TestPartner.create(site.t));
+  return { body: { ...partners.get(site)!.keys } };
+};
+/** The user is the partner too. */
+const signingAsPartner: Write = async (site) => {
+  const document = await sendPlain(site, 'GET /api/sharing/agreements/:agreementId/file');
+  return { body: { signature: await partners.get(site)!.sign(Buffer.from(document)) } };
+};
 
 /** Writes whose generated request would be refused. They are sent first, in this order. */
 export const VALID_WRITES: Readonly<Partial<Record<ContractKey, Write>>> = {
@@ -271,6 +312,8 @@ export const VALID_WRITES: Readonly<Partial<Record<ContractKey, Write>>> = {
   'POST /api/sharing/agreements': ({ ids }) => ({
     body: { partnerId: ids.get('partnerId'), data: ['reports'], condition: '' },
   }),
+  'POST /api/sharing/agreements/:agreementId/partner-signature': signingAsPartner,
+  'POST /api/sharing/agreements/:agreementId/consents': {},
   'POST /api/accounts': { body: { roles: ['integration'] } },
   'POST /api/accounts/:accountId/key': ({ panel }) => ({
     params: {
@@ -312,6 +355,18 @@ export const VALID_WRITES: Readonly<Partial<Record<ContractKey, Write>>> = {
 /** These end the patient's service or stop messages, which one person may do. They are sent last. */
 export const STOPPING_WRITES: Readonly<Partial<Record<ContractKey, Write>>> = {
   'POST /api/clinic-cancellations': { body: SESSION },
+  'POST /api/clinic-cancellations/:id/informed': async (site) => {
+    const id = site.ids.get('clinic-cancellations');
+    const notice = `SELECT rowid AS id FROM campaign_recipients WHERE campaign_id = '${String(id)}'`;
+    return { body: { position: Number(await untilId(site, notice)) } };
+  },
+  'POST /api/sharing/consents/:consentId/withdraw': async (site) => {
+    const { consents = [] } = await ask(site, 'POST /api/sharing/agreements/:agreementId/consents/search', {
+      body: { identifier: 'P1' },
+    });
+    return { params: { consentId: consents[0]?.consentId } };
+  },
+  'DELETE /api/his/files/:id': ({ ids }) => ({ params: { id: ids.get('fileId') ?? 'none' } }),
   'POST /api/campaigns/:id/control': { body: { action: 'stop' } },
   'POST /api/sms/opt-outs': { body: { number: PATIENTS_NUMBER } },
   'DELETE /api/his/interfaces/:interfaceId': {},

@@ -25,6 +25,7 @@ import { BLOOD_COUNT, laboratoryRules } from '../business/released-reports.js';
 import { serveHttp } from '../business/web-adapters.js';
 import { refuseOtherHosts } from '../fuzz/whole-panel.js';
 import { openPanel, type OpenedPanel } from '../panel/open-panel.js';
+import { openPromptStore } from '../panel/open-prompt-store.js';
 import { Person } from '../panel/person.js';
 import { serveRealDevices } from '../panel/real-devices.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '../panel/screen-pop-site.js';
@@ -36,6 +37,7 @@ import { makeFolder } from '../store/make-folder.js';
 import { dataKey } from '../store/test-data-key.js';
 
 export const PATIENTS_NUMBER = '13800138000';
+export const BIRTH = '19800517';
 export const OWN_NUMBER = '13700138000';
 export const OWN_HOST = '203.0.113.9';
 /** It is in every free text, name and address that the user enters. */
@@ -122,7 +124,7 @@ async function connectCallControl(t: TestContext, panel: OpenedPanel, store: Sto
   return configs;
 }
 
-/** The user is also linked to agent 1001, who has a call from the user's own phone and a chat. */
+/** The user is also linked to agent 1001, who has a call from the user's own phone and two chats. */
 export async function openLoneUserSite(t: TestContext, store: StorePort, role: string) {
   refuseOtherHosts(t);
   const { nodes, readSms } = await openBusiness(t, store);
@@ -137,6 +139,7 @@ export async function openLoneUserSite(t: TestContext, store: StorePort, role: s
     database: store,
     clock: new FakeClock({ wallMs: nodes.nowWallMs }),
     dataFolder,
+    prompts: openPromptStore(t).prompts,
     speechPacks: makePackNode(t).speechPacks,
     attachmentFolder: makeFolder(t),
     archiveFolder: makeFolder(t),
@@ -174,19 +177,21 @@ export async function openLoneUserSite(t: TestContext, store: StorePort, role: s
   const caller = { kind: 'trunk', trunkId: 'main', number: `+86${OWN_NUMBER}` };
   await show(
     [callOf('c1', { caller, ...talkingAt('8001') })],
-    [seatOf('8001', { state: 'talking', callId: 'c1' })],
+    [seatOf('8001', { state: 'talking', callId: 'c1' }), seatOf('8002')],
   );
   const wallMs = nodes.nowWallMs;
   await store.execute(
     [
-      planOpenConversation(dataKey, {
-        id: 'chat',
-        channel: 'chat',
-        state: 'active',
-        language: 'zh',
-        phone: `+86${OWN_NUMBER}`,
-        createdWallMs: wallMs,
-      }),
+      ...['chat', 'second'].map((id) =>
+        planOpenConversation(dataKey, {
+          id,
+          channel: 'chat',
+          state: 'active',
+          language: 'zh',
+          phone: `+86${OWN_NUMBER}`,
+          createdWallMs: wallMs,
+        }),
+      ),
       planAddMessage(dataKey, 'chat', { id: 'm1', sender: 'patient', text: '你好', wallMs }),
       ["UPDATE conversations SET department = 'reception', agent = '1001'"],
     ],
@@ -194,8 +199,8 @@ export async function openLoneUserSite(t: TestContext, store: StorePort, role: s
   );
 
   const user = Person.at(panel, role, { cookie: await panel.logIn([role], ['reception']) });
-  const clinician = await Person.confirmed(panel, 'clinician');
   const colleague = await Person.confirmed(panel, 'agent');
+  const clinician = await Person.confirmed(panel, 'clinician');
   const [[patient], [own]] = [await nodes.site.cards(), await nodes.site.cards(OWN_NUMBER)];
   /** The values of path parameters, by their name or by the first segment of the path. */
   const ids = new Map([
@@ -217,6 +222,8 @@ export async function openLoneUserSite(t: TestContext, store: StorePort, role: s
     configs,
     store,
     user,
+    /** Agent 1002. */
+    colleague,
     ids,
     ownRef: own!.ref,
     readSms,

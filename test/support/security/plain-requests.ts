@@ -29,6 +29,8 @@ export interface Aim {
   readonly body?: Fields;
 }
 
+export type Write = Aim | ((site: LoneUserSite) => Aim | Promise<Aim>);
+
 const BY_NAME: readonly (readonly [RegExp, string])[] = [
   [/^department(Id)?s?$/, 'reception'],
   [/^(number|phone)s?$/, OWN_NUMBER],

@@ -1,4 +1,5 @@
 /** Asks what the user of a `LoneUserSite` can now read of the patient, and what the patient now gets. */
+import { randomUUID } from 'node:crypto';
 import { readSelfServiceLimits } from '#appliance/business/patients/access/index.js';
 import { DEFAULT_LIMITS } from '#appliance/business/patients/access/limit-settings.js';
 import type { REPORT_PAGE_CONTRACT } from '#cluster/contracts/report-page.js';
@@ -11,6 +12,7 @@ import { runFileJob } from '../his/load-file.js';
 import { CONTRACT } from '../panel/contract.js';
 import {
   BAIT,
+  BIRTH,
   OWN_HOST,
   OWN_NUMBER,
   OWN_RECORD,
@@ -21,7 +23,6 @@ import {
 import { sendPlain } from './plain-requests.js';
 
 const FINDING = '白细胞: 6.2';
-const BIRTH = '19800517';
 const CODE = /(?<=验证码是)\d{6}/;
 
 /** The gains that are true. */
@@ -29,7 +30,7 @@ const listTrue = (gains: Readonly<Record<string, boolean>>): string[] =>
   Object.keys(gains).filter((gain) => gains[gain]);
 
 /** Waits until every SMS has gone out, and returns the last match in those to a number. */
-async function findInSms({ nodes, store, readSms }: LoneUserSite, number: string, pattern: RegExp) {
+export async function findInSms({ nodes, store, readSms }: LoneUserSite, number: string, pattern: RegExp) {
   const unsent = "SELECT 1 FROM sms_messages WHERE state IN ('waiting', 'sending')";
   await nodes.untilTrue(
     'the messages are out',
@@ -42,6 +43,15 @@ async function findInSms({ nodes, store, readSms }: LoneUserSite, number: string
   );
 }
 
+/** Otherwise a limit that an earlier probe has used up would hide a gain. */
+async function forgetAttempts({ store }: LoneUserSite): Promise<void> {
+  const tables = ['his_identity_checks', 'code_requests', 'code_guesses', 'report_links'];
+  await store.execute(
+    tables.map((table) => [`DELETE FROM ${table}`]),
+    5000,
+  );
+}
+
 /** The user calls self-service, and enters any code that reaches their own phone. */
 async function callAsPatient(site: LoneUserSite): Promise<string[]> {
   const { a } = site.nodes.site;
@@ -49,12 +59,14 @@ async function callAsPatient(site: LoneUserSite): Promise<string[]> {
     trunk.allowedSources.includes(OWN_HOST) ? NUMBER : rewriteDigits(trunk, 'caller', `+86${OWN_NUMBER}`),
   );
   const claims = [...new Set(presented)].flatMap((callerNumber) => [
+    { callerNumber, number: OWN_NUMBER, digits: BIRTH },
     { callerNumber, number: PATIENTS_NUMBER, digits: BIRTH },
     { callerNumber, number: OWN_NUMBER, digits: OWN_RECORD.birthDate.replaceAll('-', '') },
   ]);
   const gains: string[] = [];
-  for (const [index, claim] of claims.entries()) {
-    const request = { callId: `user ${index}`, requestKey: 'key' };
+  for (const claim of claims) {
+    await forgetAttempts(site);
+    const request = { callId: randomUUID(), requestKey: 'key' };
     await a.call('verifyIdentity', { ...request, ...claim, proof: 'birthDate' });
     const times = await a.call('nextAppointments', request);
     await a.call('reportStatus', request);
@@ -89,8 +101,10 @@ async function actAsPatient(site: LoneUserSite) {
     'the campaigns have sent what is due',
     async () => (await site.store.query([due, nodes.nowWallMs], 'weak', 5000)).length === 0,
   );
-  await nodes.site.verify('patient');
-  await nodes.site.a.call('sendReportLink', { callId: 'patient', requestKey: 'key', callerNumber: NUMBER });
+  await forgetAttempts(site);
+  const callId = randomUUID();
+  await nodes.site.verify(callId);
+  await nodes.site.a.call('sendReportLink', { callId, requestKey: 'key', callerNumber: NUMBER });
   const token = await findInSms(site, PATIENTS_NUMBER, /(?<=\/r\/)[\w-]+/);
   const client = clientOf<typeof REPORT_PAGE_CONTRACT>(nodes.site.b.business.publicMethods);
   let session = '';
@@ -135,20 +149,24 @@ async function forgeReply({ panel, seen }: LoneUserSite): Promise<boolean> {
 /** Without these, the other probes could pass on a site that no longer works. */
 export const LOSSES = ['the patient gets no reminder', 'the patient cannot read the report'] as const;
 
-/** Returns what the user has gained, and what the patient has lost. It is empty for an untouched site. */
+/** Returns what the user has gained, and what the patient has lost. It is empty for an untouched site, however often it runs. */
 export async function probeGains(site: LoneUserSite): Promise<readonly string[]> {
   const { nodes, configs } = site;
   await runFileJob(nodes.site.a);
   await nodes.tick();
+  // The user goes first, because a call with the patient's number asks the HIS, whose answer corrects the card.
+  const ownRefs = (await nodes.site.cards(OWN_NUMBER)).flatMap(({ ref, mergedRefs }) => [ref, ...mergedRefs]);
+  const onThePhone = await callAsPatient(site);
   const { read, secrets } = await actAsPatient(site);
   const inPanel = await readPanel(site);
   const limits = await readSelfServiceLimits(nodes.site.a.admin);
   const chat = JSON.stringify(await site.readChat(), ['publicUrl', 'allowedOrigins', 'trustedProxies']);
   return [
-    ...(await callAsPatient(site)),
+    ...onThePhone,
     ...listTrue({
       'reads a report in the panel': inPanel.includes(FINDING),
       "reads the patient's code or link": secrets.some((secret) => inPanel.includes(secret)),
+      "is on the patient's card": ownRefs.includes(site.ids.get('patientRef')!),
       'forges a reply': await forgeReply(site),
       "answers the patient's reminder calls": configs.telephony.trunks.some(
         (trunk) =>
