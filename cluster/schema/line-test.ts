@@ -22,6 +22,9 @@ export const LINE_FINDINGS = [
   'certificate',
   'noOptions',
   'notNeeded',
+  'notGranted',
+  'oneRegistration',
+  'nodeLeftOut',
   'lineFull',
   'notSent',
   'notReturned',
@@ -59,7 +62,7 @@ export interface LineStepResult {
   readonly state: 'passed' | 'failed' | 'untested';
   readonly diagnosis?: Diagnosis;
   readonly finding?: (typeof LINE_FINDINGS)[number];
-  /** The address or the trunk that the finding is about. */
+  /** The address, trunk or node that the finding is about. */
   readonly subject?: string;
   /** The SIP status of a refusal. */
   readonly status?: number;

@@ -20,6 +20,8 @@ export interface TrunkCall extends CalledNumber {
   readonly name?: string;
   /** The server to which the carrier has redirected the call. */
   readonly server?: Server | undefined;
+  /** The route that the registration has returned (RFC 3608). It applies beyond the trunk's server, which stays the next hop. */
+  readonly serviceRoute?: string | undefined;
 }
 
 export interface TrunkInvite {
@@ -87,11 +89,14 @@ function decideCallerId(
 
 export function planInvite(trunk: TelephonyTrunk, call: TrunkCall, rules: DiallingRules): TrunkInvite {
   const { domain, identityHeader = 'asserted' } = trunk;
-  const { name, server } = call;
+  const { name, server, serviceRoute = '' } = call;
   const { uri, ...hop } = addressTo(trunk, writeCalledNumber(trunk, call, rules), server);
   const { from, identity, diversion, isWithheld } = decideCallerId(trunk, call, rules.numberPlan);
   const addressOf = (user: string): string => `<sip:${user}@${domain ?? OWN_HOST}>`;
   const headers: Record<string, string> = {};
+  // The SIP engine sends this header as Route.
+  if (serviceRoute !== '' && hopOf(trunk, server) === hopOf(trunk))
+    headers['X-Preloaded-Route'] = serviceRoute;
   // Asterisk takes the display name from the asserted identity if it trusts that header.
   if (identityHeader !== 'none')
     headers[IDENTITY_HEADERS[identityHeader]] =

@@ -17,7 +17,7 @@ import { findEndpoint } from '../media/sdp/endpoint.js';
 import type { LegEvent, SignallingPort } from '../ports/signalling-port.js';
 import type { TrunkCapacity } from '../trunks/trunk-capacity.js';
 import { isAlive } from '../trunks/trunk-monitor.js';
-import type { TrunkRegistrar } from '../trunks/trunk-registration.js';
+import { isGranted, type TrunkRegistrar } from '../trunks/trunk-registration.js';
 import { judgeLineCall } from './judge-line-call.js';
 import type { SipTraces } from './sip-traces.js';
 import type { TestCalls } from './test-calls.js';
@@ -94,10 +94,11 @@ export class LineTest {
     const step = 'registration';
     if (kind !== 'registering') return [{ step, state: 'passed', finding: 'notNeeded' }];
     const answers = await control.registrar.renew(id);
-    const refused = answers.find(({ status }) => status !== 200);
+    const refused = answers.find((answer) => !isGranted(answer));
     if (refused === undefined) return answers.length === 0 ? [] : [{ step, state: 'passed' }];
     const { status, refusal, sipCallId } = refused;
     traces.follow(traceId, sipCallId);
+    if (status === 200) return [{ step, state: 'failed', status, finding: 'notGranted' }];
     return [
       {
         step,

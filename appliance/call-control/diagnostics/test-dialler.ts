@@ -33,6 +33,7 @@ export interface TestDiallerOptions extends TestLegPorts {
   /** Returns the service address that this node calls from. */
   readonly localAddress: () => string | undefined;
   readonly credentialsOf: (trunkId: string) => Credentials | undefined;
+  readonly findServiceRoute: (trunkId: string) => string | undefined;
   /** Whether the firewall is about to block media from this address. */
   readonly isMediaRetired?: ((address: string) => boolean) | undefined;
   readonly nextCallId: () => string;
@@ -166,11 +167,16 @@ export class TestDialler {
 
   /** Puts the mark into three headers, because a carrier may keep only one of them. */
   #routeOf({ notice: { number, testId: mark }, trunk, line }: Call) {
-    const { localAddress, routing, credentialsOf } = this.#options;
+    const { localAddress, routing, credentialsOf, findServiceRoute } = this.#options;
     // A PBX usually keeps the display name.
     const route = planInvite(
       trunk,
-      { number, forwardedFrom: line?.forwardedFrom, name: `test call ${mark}` },
+      {
+        number,
+        forwardedFrom: line?.forwardedFrom,
+        name: `test call ${mark}`,
+        serviceRoute: findServiceRoute(trunk.id),
+      },
       routing(),
     );
     return {

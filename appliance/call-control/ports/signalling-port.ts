@@ -298,7 +298,10 @@ export interface OutgoingCall {
 
 export interface RegistrationAnswer {
   readonly status: number;
+  /** What a 200 has granted, which may be 0, or what a 423 demands. */
   readonly expiresSeconds: number;
+  /** The Route header that the carrier wants in calls (RFC 3608). */
+  readonly serviceRoute?: string | undefined;
   readonly refusal?: RefusalDetails;
 }
 

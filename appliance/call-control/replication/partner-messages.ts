@@ -9,6 +9,7 @@ import type { SeatCommand } from '../routing/model/feature-codes.js';
 import type { ReplacedDialog } from '../ports/signalling-port.js';
 import type { TestMessage } from '../diagnostics/model/test-protocol.js';
 import type { LinesInUse } from '../trunks/trunk-capacity.js';
+import type { ServiceRoute } from '../trunks/trunk-registration.js';
 import type { QueueMessage } from '../acd/model/queue-messages.js';
 import type { SeatMessage } from '../agents/model/seat-messages.js';
 
@@ -51,6 +52,7 @@ export type PartnerMessage =
   | { readonly kind: 'replicasWanted'; readonly mediaCallIds: readonly string[] }
   /** The number of the sender's calls on each trunk. */
   | { readonly kind: 'lines'; readonly lines: LinesInUse }
+  | ({ readonly kind: 'serviceRoute' } & ServiceRoute)
   /** The caller with this number has been served or queued by the sender, so the receiver must not call back. */
   | { readonly kind: 'callbackOver'; readonly number: string }
   | TestMessage;
@@ -112,6 +114,7 @@ const FIELDS: Readonly<Record<PartnerMessage['kind'], Readonly<Record<string, st
   replicasEnded: { mediaCallIds: 'object' },
   replicasWanted: { mediaCallIds: 'object' },
   lines: { lines: 'object' },
+  serviceRoute: { key: 'string', route: 'string' },
   callbackOver: { number: 'string' },
   testNotice: { testId: 'string', number: 'string', callerId: 'string', forMs: 'number' },
   testReturn: { testId: 'string', state: 'string' },

@@ -19,6 +19,7 @@ import type { QueueEntry } from '../acd/model/queue-entry.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { LinesInUse } from '../trunks/trunk-capacity.js';
+import type { ServiceRoute } from '../trunks/trunk-registration.js';
 import type { QueueMessage } from '../acd/model/queue-messages.js';
 
 export interface PartnerLink {
@@ -55,6 +56,7 @@ export interface PartnerOptions {
   readonly onPickup: CallPickup['serve'];
   readonly onReplicas: (message: ReplicaMessage) => void;
   readonly onLines: (lines: LinesInUse) => void;
+  readonly onServiceRoute: (route: ServiceRoute) => void;
   /** Receives the seats that are ringing for the partner's calls. */
   readonly onRinging: (seatIds: readonly string[]) => void;
   /** Receives the partner's queue entries, which may be callback requests. */
@@ -82,6 +84,7 @@ type ForwardedMessage =
           | 'legTaken'
           | 'detachedLeg'
           | 'lines'
+          | 'serviceRoute'
           | 'ringing'
           | 'callbackOver'
           | 'testNotice'
@@ -304,6 +307,7 @@ export class Partner {
       case 'replicasEnded':
       case 'replicasWanted':
       case 'lines':
+      case 'serviceRoute':
       case 'ringing':
       case 'callbackOver':
       case 'testNotice':
@@ -324,7 +328,8 @@ export class Partner {
 
   /** Forwards a message to the component that handles it. */
   #forward(message: ForwardedMessage): void {
-    const { transfers, tests, onReplicas, onLines, onRinging, onCallbackOver } = this.#options;
+    const { transfers, tests, onReplicas, onLines, onServiceRoute, onRinging, onCallbackOver } =
+      this.#options;
     switch (message.kind) {
       case 'legTaken':
         transfers.onTaken(message.legId);
@@ -339,6 +344,9 @@ export class Partner {
         break;
       case 'lines':
         onLines(message.lines);
+        break;
+      case 'serviceRoute':
+        onServiceRoute(message);
         break;
       case 'ringing':
         onRinging(message.seatIds);

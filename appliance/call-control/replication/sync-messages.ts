@@ -5,12 +5,14 @@ import type { CallRegistry } from '../calls/call-registry.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
 import type { Admission } from '../inbound/admission.js';
 import type { TrunkCapacity } from '../trunks/trunk-capacity.js';
+import type { TrunkRegistrar } from '../trunks/trunk-registration.js';
 import type { PartnerMessage } from './partner-messages.js';
 
 interface SyncedParts {
   readonly calls: Pick<CallRegistry, 'states'>;
   readonly admission: Pick<Admission, 'isDraining'>;
   readonly lines: Pick<TrunkCapacity, 'inUse'>;
+  readonly registrar: Pick<TrunkRegistrar, 'serviceRoutes'>;
   readonly blf: Pick<BlfNotifier, 'ringing'>;
   readonly phones: Pick<PhoneRequests, 'dialling'>;
   readonly tests: Pick<TestCalls, 'results'>;
@@ -20,6 +22,7 @@ export function buildSyncMessages({
   calls,
   admission,
   lines,
+  registrar,
   blf,
   phones,
   tests,
@@ -31,6 +34,7 @@ export function buildSyncMessages({
     { kind: 'ringing', seatIds: blf.ringing },
     { kind: 'dialling', seatIds: phones.dialling },
     ...unanswered.map(({ callId, sipCallId }) => ({ kind: 'unanswered', callId, sipCallId }) as const),
+    ...registrar.serviceRoutes.map((route) => ({ kind: 'serviceRoute', ...route }) as const),
     ...tests.results.map((status) => ({ kind: 'testResult', status }) as const),
   ];
 }

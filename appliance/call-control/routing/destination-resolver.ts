@@ -57,6 +57,7 @@ export interface DestinationResolverOptions {
   };
   readonly addresses: ServiceAddresses;
   readonly credentialsOf: (trunkId: string) => Credentials | undefined;
+  readonly findServiceRoute: (trunkId: string, homeNodeId: string) => string | undefined;
   /** Resolves the tie trunk to another node. */
   readonly findTieRoute: (nodeId: string, call: CallState) => Route | undefined;
 }
@@ -141,7 +142,7 @@ export class DestinationResolver {
     caller: Party | undefined,
     departmentIds: readonly (string | undefined)[],
   ): Route | undefined {
-    const { telephony, routing, addresses, credentialsOf } = this.#options;
+    const { telephony, routing, addresses, credentialsOf, findServiceRoute } = this.#options;
     const trunk = telephony.trunks.find(({ id }) => id === trunkIds[0]);
     if (trunk === undefined) return undefined;
     const isEmergency = number === telephony.emergencyExternal.number;
@@ -156,6 +157,7 @@ export class DestinationResolver {
       number: dialled,
       written,
       server: redirect,
+      serviceRoute: findServiceRoute(trunk.id, homeNodeId),
       forwardedFrom: onWard === undefined ? shown : undefined,
       departmentId: departmentIds.find(
         (id) => isOrdinary && trunk.departmentCallerIds?.some((one) => one.departmentId === id) === true,

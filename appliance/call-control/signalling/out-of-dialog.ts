@@ -20,7 +20,7 @@ import {
   SDP_CONTENT_TYPE,
   sourceOf,
 } from './sip-message.js';
-import { authenticatedUser, grantedSeconds, readContacts, userOf } from './sip-values.js';
+import { authenticatedUser, grantedSeconds, readContacts, routeIn, userOf } from './sip-values.js';
 import type { SrfApi, SrfRequest, SrfResponse } from './srf-types.js';
 
 const PROBE_TIMEOUT_MS = 4000;
@@ -172,9 +172,11 @@ export class OutOfDialogRequests {
           const seconds = isTooBrief
             ? Number.parseInt(response.get('Min-Expires'), 10)
             : grantedSeconds(response, contact, expiresSeconds);
+          const serviceRoute = header(response, 'Service-Route');
           resolve({
             status,
             expiresSeconds: seconds,
+            ...(serviceRoute === undefined ? {} : { serviceRoute: routeIn(serviceRoute) }),
             ...(status < 300 || isTooBrief ? {} : { refusal: refusalOf(response) }),
           });
         });

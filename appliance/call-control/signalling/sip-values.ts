@@ -66,11 +66,11 @@ interface Address {
 }
 
 /** Splits a header with several name-addr values. A display name may contain commas and angle brackets. */
-function addressesIn(value: string): readonly Address[] {
+function addressesIn(value: string, countMax = ADDRESSES_MAX): readonly Address[] {
   const plain = value
     .slice(0, 4096)
     .replaceAll(/(;\s*[\w-]+\s*=\s*)"([\w-]*)"|(?<!\\)"(?:[^"\\]|\\.)*"/g, '$1$2');
-  return (plain.match(/(?:<[^<>]*>|[^,<])+/g) ?? []).slice(0, ADDRESSES_MAX).map((one) => {
+  return (plain.match(/(?:<[^<>]*>|[^,<])+/g) ?? []).slice(0, countMax).map((one) => {
     const [, uri = '', params = ''] = /<([^>]*)>(.*)/s.exec(one) ?? /([^;]*)(.*)/s.exec(one) ?? [];
     return { uri: uri.trim(), params: params.toLowerCase() };
   });
@@ -271,21 +271,44 @@ export function displayName(name: string): string {
   return name.replaceAll(/["\\\p{Cc}]/gu, '').slice(0, 64);
 }
 
+/** A registrar lists every binding of the account, including those of other devices. */
+const BINDINGS_MAX = 100;
+
+/** Identifies a binding regardless of how a registrar spells its URI. */
+function bindingOf(uri: string): string {
+  const port = /:(\d{1,5})$/.exec(uri.slice(uri.indexOf('@') + 1).split(';', 1)[0] ?? '')?.[1];
+  return [userOf(uri), hostOfUri(uri), port ?? '5060'].join(' ');
+}
+
 /**
- * Returns the expiry that a carrier granted: the parameter on our Contact, else the Expires header, else the requested
- * value (RFC 3261 10.2.4).
+ * Returns the expiry that a carrier has granted (RFC 3261 10.2.4), or 0 if it has kept no binding. An SBC may rewrite or
+ * omit our Contact, and its Expires header may disagree. An early refresh is harmless, so the shortest value that could be
+ * ours counts, and none that exceeds the request.
  */
 export function grantedSeconds(
   response: { has(name: string): boolean; get(name: string): string },
   contact: string,
   asked: number,
 ): number {
-  const contacts = response.has('Contact') ? response.get('Contact') : '';
-  const ours = contacts.split(',').find((one) => one.includes(contact));
-  const contactExpires = /;\s*expires\s*=\s*"?(\d{1,10})/i.exec(ours ?? '')?.[1];
-  const general = response.has('Expires') ? response.get('Expires').trim() : '';
-  const granted = contactExpires ?? (/^\d{1,10}$/.test(general) ? general : undefined);
-  return granted === undefined ? asked : Number(granted);
+  const valueOf = (name: string): string => (response.has(name) ? response.get(name) : '');
+  const secondsOf = (list: readonly Address[]): number[] =>
+    list.flatMap(({ params }) => /;\s*expires\s*=\s*(\d{1,10})/.exec(params)?.[1] ?? []).map(Number);
+  const contacts = addressesIn(valueOf('Contact'), BINDINGS_MAX);
+  const ours = contacts.filter(({ uri }) => bindingOf(uri) === bindingOf(contact));
+  const own = secondsOf(ours);
+  if (own.length > 0 && Math.max(...own) === 0) return 0;
+  const general = /^\d{1,10}$/.exec(valueOf('Expires').trim())?.map(Number) ?? [];
+  const stated = [...(ours.length > 0 ? own : secondsOf(contacts)), ...general];
+  // Beside a longer expiry, 0 belongs to a binding that has just been removed.
+  const live = stated.filter((seconds) => seconds > 0);
+  return live.length === 0 && stated.length > 0 ? 0 : Math.min(asked, ...live);
+}
+
+/** Converts a Service-Route header into the Route header of later calls (RFC 3608 6.1); empty if it has no SIP URI. */
+export function routeIn(serviceRoute: string): string {
+  return addressesIn(serviceRoute)
+    .flatMap(({ uri }) => (/^sips?:[!-~]+$/i.test(uri) ? `<${uri}>` : []))
+    .join(', ');
 }
 
 /**

@@ -2,6 +2,9 @@
  * Registers each locally held service address with each trunk that requires it (RFC 3261 10.2). A registration survives
  * a takeover because its Contact is the service address; the current holder refreshes it. A dedicated line has one
  * address, which the holder of the first service address registers.
+ *
+ * The nodes tell each other the Service-Route of each registration (RFC 3608). The partner needs it for its own calls on a
+ * dedicated line, and between a takeover and the response to its first REGISTER.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Clock, Timer } from '#cluster/base/clock.js';
@@ -11,6 +14,7 @@ import { findLine, LINE_SETUP_MS, publicAddressOf } from '#firmware-config/deriv
 import { planRegister } from '#firmware-config/derive/trunk-requests.js';
 import type { Credentials, RegistrationAnswer, SignallingPort } from '../ports/signalling-port.js';
 import type { ServiceAddresses } from '../routing/destination-resolver.js';
+import { isAlive } from './trunk-monitor.js';
 
 export interface TrunkRegistration {
   readonly trunkId: string;
@@ -20,6 +24,13 @@ export interface TrunkRegistration {
   /** Status of the last response; 408 if there was none, 0 if not tried yet. */
   readonly lastStatus: number;
   readonly sinceWallMs: number;
+}
+
+export interface ServiceRoute {
+  /** Names the trunk, its server and the Contact, so that a route never applies to other settings. */
+  readonly key: string;
+  /** The value of a Route header; empty if the carrier wants none. */
+  readonly route: string;
 }
 
 export interface TrunkRegistrarOptions {
@@ -38,11 +49,13 @@ export interface TrunkRegistrarOptions {
   /** Whether this is a DR site on standby, which must not be registered (continuity rule 19e). */
   readonly isStandby: () => boolean;
   readonly newCallId: () => string;
+  readonly onServiceRoute: (route: ServiceRoute) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
 
 interface RegistrationState {
+  readonly key: string;
   trunk: TelephonyTrunk;
   /** The trunk has been deleted or has moved to another server or user. */
   isRemoved: boolean;
@@ -63,8 +76,6 @@ interface RegistrationState {
 
 const EXPIRES_SECONDS = 600;
 const EXPIRES_SECONDS_MAX = 86_400;
-/** Minimum refresh interval, even if the carrier grants a shorter expiry. */
-const REFRESH_MS_MIN = 10_000;
 const RETRY_MS = 2000;
 const RENEW_POLL_MS = 50;
 const RETRY_MS_MAX = 120_000;
@@ -72,6 +83,10 @@ const RETRY_MS_MAX = 120_000;
 const UNREGISTER_ATTEMPTS_MAX = 3;
 /** The retry that answers a challenge uses the next CSeq. */
 const CSEQ_STEP = 2;
+
+export function isGranted({ status, expiresSeconds }: RegistrationAnswer): boolean {
+  return status === 200 && expiresSeconds > 0;
+}
 
 function hasSameLogin(one: TelephonyTrunk, other: TelephonyTrunk): boolean {
   return one.login === other.login && one.password === other.password;
@@ -82,6 +97,8 @@ export class TrunkRegistrar {
   #registrations = new Map<string, RegistrationState>();
   /** Home node IDs of the addresses that this node holds. */
   readonly #held = new Set<string>();
+  /** By registration key. The partner's may arrive before this node has the trunk. */
+  readonly #routes = new Map<string, string>();
 
   constructor(options: TrunkRegistrarOptions) {
     this.#options = options;
@@ -101,7 +118,7 @@ export class TrunkRegistrar {
       for (const [homeNodeId, host] of this.#contactHostsOf(trunk)) {
         const key = `${trunk.id} ${homeNodeId} ${JSON.stringify(planRegister(trunk, host))}`;
         const known = before.get(key);
-        const entry = known ?? this.#open(trunk, homeNodeId);
+        const entry = known ?? this.#open(key, trunk, homeNodeId);
         const isDue = known === undefined || !hasSameLogin(known.trunk, trunk);
         const isLineNew = !isDeepStrictEqual(lines.get(trunk.id), trunk.line);
         entry.trunk = trunk;
@@ -112,6 +129,7 @@ export class TrunkRegistrar {
     for (const [key, entry] of before) {
       if (this.#registrations.has(key)) continue;
       entry.isRemoved = true;
+      this.#routes.delete(key);
       if (entry.isHeld) this.#registerNow(entry);
     }
   }
@@ -133,9 +151,10 @@ export class TrunkRegistrar {
     });
   }
 
-  #open(trunk: TelephonyTrunk, homeNodeId: string): RegistrationState {
+  #open(key: string, trunk: TelephonyTrunk, homeNodeId: string): RegistrationState {
     const { clock, newCallId } = this.#options;
     return {
+      key,
       trunk,
       registration: {
         trunkId: trunk.id,
@@ -169,6 +188,24 @@ export class TrunkRegistrar {
       isHeld && (!isStandby || registration.isRegistered) ? [registration] : [],
     );
     return held.sort((one, other) => (one.homeNodeId < other.homeNodeId ? -1 : 1));
+  }
+
+  /** Returns the Route header for a call from a service address. One without a registration uses that of the other. */
+  findServiceRoute(trunkId: string, homeNodeId: string): string | undefined {
+    const known = [...this.#registrations.values()].filter(
+      ({ key, trunk }) => trunk.id === trunkId && this.#routes.has(key),
+    );
+    const entry = known.find(({ registration }) => registration.homeNodeId === homeNodeId) ?? known[0];
+    return entry && this.#routes.get(entry.key);
+  }
+
+  get serviceRoutes(): readonly ServiceRoute[] {
+    return [...this.#routes].map(([key, route]) => ({ key, route }));
+  }
+
+  /** The holder of an address has the latest route, unless it has just started. */
+  onPartnerRoute({ key, route }: ServiceRoute): void {
+    if (this.#registrations.get(key)?.isHeld !== true || !this.#routes.has(key)) this.#routes.set(key, route);
   }
 
   /** Sets whether this node holds an address. Called on every poll. */
@@ -243,9 +280,8 @@ export class TrunkRegistrar {
       cseq: entry.cseq,
     });
     entry.isAsking = false;
-    const { status, expiresSeconds } = entry.answer;
-    if (isLeaving) this.#onUnregisterResponse(entry, status);
-    else this.#onRegisterResponse(entry, status, expiresSeconds);
+    if (isLeaving) this.#onUnregisterResponse(entry, entry.answer.status);
+    else this.#onRegisterResponse(entry, entry.answer);
     // The site role or the trunk changed while the request was under way.
     const isStale = isLeaving !== shouldLeave() || !hasSameLogin(trunk, entry.trunk);
     if (isStale && entry.isHeld) this.#registerNow(entry);
@@ -266,6 +302,7 @@ export class TrunkRegistrar {
       lastStatus: 0,
       sinceWallMs: clock.wallMs(),
     };
+    if (!entry.isRemoved) this.#routes.delete(entry.key);
     // If the trunk's new server leads to the same registrar, this has removed the new binding too.
     const aorOf = ({ trunk }: RegistrationState): string => planRegister(trunk, '').aor;
     for (const other of entry.isRemoved ? this.#registrations.values() : []) {
@@ -282,26 +319,32 @@ export class TrunkRegistrar {
       );
   }
 
-  #onRegisterResponse(entry: RegistrationState, status: number, expiresSeconds: number): void {
-    const { clock } = this.#options;
+  #onRegisterResponse(entry: RegistrationState, answer: RegistrationAnswer): void {
+    const { clock, onServiceRoute } = this.#options;
+    const { status, expiresSeconds, serviceRoute = '' } = answer;
     if (status === 423 && expiresSeconds > entry.expiresSeconds && expiresSeconds <= EXPIRES_SECONDS_MAX) {
       entry.expiresSeconds = expiresSeconds;
       if (entry.isHeld) void this.#register(entry);
       return;
     }
-    this.#recordStatus(entry, status);
+    const isRegistered = isGranted(answer);
+    this.#recordStatus(entry, status, isRegistered);
     if (!entry.isHeld) return;
-    const isRegistered = status === 200;
+    // A refusal ends the route (RFC 3608 6.1). After a lost refresh, the carrier still has the binding.
+    if (isAlive(status) && !entry.isRemoved) {
+      const route = isRegistered ? serviceRoute : '';
+      this.#routes.set(entry.key, route);
+      onServiceRoute({ key: entry.key, route });
+    }
     entry.failures = isRegistered ? 0 : entry.failures + 1;
-    const refreshMs = Math.max(REFRESH_MS_MIN, (expiresSeconds * 1000) / 2);
+    const refreshMs = (expiresSeconds * 1000) / 2;
     const retryMs = Math.min(RETRY_MS_MAX, RETRY_MS * 2 ** Math.min(entry.failures, 10));
     entry.timer = clock.schedule(isRegistered ? refreshMs : retryMs, () => void this.#register(entry));
   }
 
-  #recordStatus(entry: RegistrationState, status: number): void {
+  #recordStatus(entry: RegistrationState, status: number, isRegistered: boolean): void {
     const { clock, log } = this.#options;
     const { isRegistered: was, sinceWallMs, lastStatus, ...rest } = entry.registration;
-    const isRegistered = status === 200;
     const hasChanged = was !== isRegistered || lastStatus === 0;
     entry.registration = {
       ...rest,

@@ -177,6 +177,7 @@ export function wireTestCalls(
     isMediaRetired: options.isMediaRetired,
     localAddress: () => serviceAddresses.get(node),
     credentialsOf,
+    findServiceRoute: (trunkId) => later().registrar.findServiceRoute(trunkId, node),
     nextCallId,
     newMediaCallId: calls.newMediaCallId.bind(calls),
     sendToPartner: (message) => {

@@ -9,10 +9,10 @@ import type { CallControlOptions, Parts, Later } from './parts.js';
 /** Creates the synchronisation with the partner. */
 export function wirePartner(
   options: CallControlOptions,
-  parts: Pick<Parts, 'acd' | 'seats' | 'lines' | 'callbackCalls' | 'blf' | 'tests'>,
+  parts: Pick<Parts, 'acd' | 'seats' | 'lines' | 'registrar' | 'callbackCalls' | 'blf' | 'tests'>,
   later: Later,
 ): Pick<Parts, 'partner' | 'hasPartner'> {
-  const { acd, seats, lines, callbackCalls, blf, tests } = parts;
+  const { acd, seats, lines, registrar, callbackCalls, blf, tests } = parts;
   const { clock, log } = options;
   const hasPartner = options.partner !== undefined;
   const partner = new Partner({
@@ -34,6 +34,7 @@ export function wirePartner(
     onReplicas: options.onReplicas,
     onCommand: (seatId, command) => later().phones.executeLocally(seatId, command),
     onLines: lines.onPartner.bind(lines),
+    onServiceRoute: registrar.onPartnerRoute.bind(registrar),
     onRinging: blf.onPartnerRinging.bind(blf),
     onPartnerQueueEntry: callbackCalls.onPartnerQueueEntry.bind(callbackCalls),
     onCallbackOver: callbackCalls.onPartnerCallbackOver.bind(callbackCalls),

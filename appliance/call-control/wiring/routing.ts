@@ -118,6 +118,7 @@ export function wireRouting(
     credentialsOf,
     routing: () => dialPlan.routing,
     addresses: serviceAddresses,
+    findServiceRoute: (...from) => later().registrar.findServiceRoute(...from),
     findTieRoute: (...tie) => later().ties.findRoute(...tie),
   });
   const afterHours = new AfterHours({
@@ -185,6 +186,9 @@ export function wireTrunks(
     isIsolated: options.isIsolated,
     isStandby: options.isStandby,
     newCallId: () => `${Buffer.from(rng.bytes(12)).toString('hex')}@${node}`,
+    onServiceRoute: (route) => {
+      later().partner.send({ kind: 'serviceRoute', ...route });
+    },
   });
   const trunks = new TrunkMonitor({
     trunks: telephony.trunks,

@@ -87,6 +87,12 @@ function startLineOf(line: string): Pick<ApplicationMessage, 'method' | 'uri' | 
  */
 export const SEND_FROM = 'X-Send-From';
 
+/**
+ * Header that becomes the Route of an out-of-dialog request (RFC 3261 8.1.2) without changing its next hop. It has its
+ * own name, because an application may copy a caller's Route by mistake.
+ */
+export const PRELOADED_ROUTE = 'X-Preloaded-Route';
+
 /** Splits the text into start line, headers and body. Never throws; the caller must validate the start line. */
 export function parseApplicationMessage(text: string): ApplicationMessage {
   const bodyStart = text.indexOf('\r\n\r\n');

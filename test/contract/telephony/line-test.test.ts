@@ -80,6 +80,7 @@ spec('a line test', { deadlineMs: 60_000 }, (it, before) => {
       const steps = await runLineTest({
         trunk: telephony.trunks[0]!,
         nodes: ['a'],
+        homeNodeIds: ['a'],
         ask: (_node, stage, trial) => test.run({ id: 'main', stage, ...(trial && { trial }) }),
         clock,
       });

@@ -135,6 +135,53 @@ spec('the requests of a trunk', { deadlineMs: 60_000 }, (it) => {
     assert.equal(logins, [IMS.login, IMS.login]);
   });
 
+  it('refresh a rewritten Contact in time, and follow the Service-Route by way of the server', async (t) => {
+    const lab = await SipLab.open(t, { externalNumber: MOBILE });
+    const { carrier } = lab.daemons;
+    const hops = [
+      '<sip:192.0.2.8:5070;lr;Dpt=7f2a>',
+      '<sip:orig@scscf.ims.carrier.example;lr>',
+      '<sip:as;lr>',
+    ];
+    const grant = (request: ReceivedSip, seconds: number): void =>
+      request.reply(
+        writeSipText('SIP/2.0 200 OK', [
+          ...responseHeaders(request, 'c'),
+          ['Contact', '<sip:+861065129000@192.0.2.8:31000>;expires=500'],
+          ['Contact', `<sip:+861065129000@192.0.2.8:31022;Dpt=7f2a>;expires=${String(seconds)};q=1`],
+          ['Path', '<sip:term@192.0.2.8;lr>'],
+          ['Service-Route', `${hops[0]!}, "a, b" ${hops[1]!}`],
+          ['Service-Route', hops[2]!],
+        ]),
+      );
+    const routeOf = (request: SipText): string[] =>
+      linesOf(lab, request).flatMap((line) => /^Route: (.*)/.exec(line)?.[1]?.split(/, ?/) ?? []);
+    lab.setTrunk(IMS);
+    const first = await carrier.expectRequest('REGISTER');
+    grant(first, 2);
+    const refresh = await carrier.expect(
+      'the refresh',
+      (one) => one.method === 'REGISTER' && headerOf(one, 'CSeq') !== headerOf(first, 'CSeq'),
+    );
+    grant(refresh, 600);
+
+    const rtp = await lab.openRtp({ hz: 450 });
+    lab.callIn(rtp, EMERGENCY_NUMBER);
+    const forwarded = await lab.ringsAt('13900000077', rtp);
+    lab.callOut(rtp, '8005', '13900000042');
+    const own = (await lab.ringsAt('13900000042', rtp)).invite as ReceivedSip;
+    await challenge(lab, own);
+    const ack = await carrier.expect(
+      'the ACK of the challenge',
+      (one) => one.method === 'ACK' && headerOf(one, 'Call-ID') === headerOf(own, 'Call-ID'),
+    );
+    const tested = lab.process.control.tests.runToSite(undefined);
+    const test = await carrier.expect('a test call', (one) => headerOf(one, 'User-to-User') !== '');
+    test.reply(writeSipText('SIP/2.0 486 Busy Here', responseHeaders(test, 'c')));
+    await tested;
+    assert.equal([refresh, forwarded.invite!, own, ack, test].map(routeOf), [[], hops, hops, hops, hops]);
+  });
+
   it("have the department's number when a patient is transferred to a mobile", async (t) => {
     const lab = await SipLab.open(t);
     const departmentCallerIds = [{ departmentId: 'reception', number: '+861065129001' }];

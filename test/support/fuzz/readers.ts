@@ -207,7 +207,8 @@ export const READERS: Readonly<Record<string, Reader>> = {
   }),
   'SIP header values': prose([4096], '"a" <sip:139@peer:1?Replaces=a>;q=1,|<tel:1>|sip::|\\"', (text) => [
     sip.readInviteHeaders(text, () => text),
-    [sip.redirectsIn, sip.authenticatedUser, sip.replacedBy].map((read) => read(text)),
+    [sip.redirectsIn, sip.authenticatedUser, sip.replacedBy, sip.routeIn].map((read) => read(text)),
+    sip.grantedSeconds({ has: () => true, get: () => text }, 'sip:139@peer:1', 600),
   ]),
   'SIP failure texts': prose([4096], 'Q.850;cause=1;text="a"|399 a "|auth ', (text) => [
     diagnoseRefusal({ method: 'INVITE', status: 403, text }),

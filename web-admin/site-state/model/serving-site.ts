@@ -7,14 +7,20 @@ export function servingNodesOf(nodes: readonly SnapshotNode[]): readonly Snapsho
   return nodes.filter(({ location }) => location === serving);
 }
 
+export function servingAddressesOf({ nodes, addresses }: SiteSnapshot): SiteSnapshot['addresses'] {
+  const serving = servingNodesOf(nodes);
+  return addresses.filter(({ homeNodeId }) => serving.some(({ nodeId }) => nodeId === homeNodeId));
+}
+
 /**
  * Returns the service addresses whose holders may run scheduled tasks. A fenced node runs none, even while it cannot
  * reach the DR site.
  */
-export function taskAddressesOf({ node, nodes, addresses }: SiteSnapshot): SiteSnapshot['addresses'] {
-  if (nodes.some(({ nodeId, isFenced }) => nodeId === node && isFenced)) return [];
-  const serving = servingNodesOf(nodes);
-  return addresses.filter(({ homeNodeId }) => serving.some(({ nodeId }) => nodeId === homeNodeId));
+export function taskAddressesOf(snapshot: SiteSnapshot): SiteSnapshot['addresses'] {
+  const { node, nodes } = snapshot;
+  return nodes.some(({ nodeId, isFenced }) => nodeId === node && isFenced)
+    ? []
+    : servingAddressesOf(snapshot);
 }
 
 /**

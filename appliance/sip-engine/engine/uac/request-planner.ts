@@ -6,6 +6,7 @@ import { parseSipUri } from '../../message/sip-uri.js';
 import type { SipFlow } from '../../transport/sip-flow.js';
 import {
   findApplicationHeader,
+  PRELOADED_ROUTE,
   SEND_FROM,
   type ApplicationHeader,
   type ApplicationMessage,
@@ -60,7 +61,7 @@ export class RequestPlanner {
   planNew(message: ApplicationMessage, flow: SipFlow): RequestPlan {
     const { identities, names, settings } = this.#context;
     const identity = identities.of(flow);
-    const supplied = message.headers.filter(({ name }) => name !== SEND_FROM);
+    const supplied = message.headers.filter(({ name }) => name !== SEND_FROM && name !== PRELOADED_ROUTE);
     const headers = wireHeaders(supplied, identity);
     const contact = `<${contactUri(identity, message.uri)}>`;
     const from = findApplicationHeader({ headers }, 'From') ?? contact;
@@ -70,7 +71,7 @@ export class RequestPlanner {
       method,
       headers,
       body: message.body,
-      routes: [],
+      routes: message.headers.flatMap(({ name, value }) => (name === PRELOADED_ROUTE ? value : [])),
       requestUri: withLocalhost(message.uri, identity.hostPort),
       from: withTag(from, tagOf(from) ?? names.tag(identity.addressId)),
       to: withTag(to, tagOf(to)),

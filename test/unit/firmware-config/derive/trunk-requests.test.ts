@@ -52,6 +52,15 @@ spec('the requests of a trunk', (it) => {
     assert.equal([devices, proxy], [[['sip:120@ims.example']], 'sip:10.0.0.2:5062;transport=tcp']);
   });
 
+  it('follow the Service-Route unless the carrier has redirected the call to another server', () => {
+    const serviceRoute = '<sip:orig@scscf;lr>';
+    const servers = [undefined, main, { host: '10.0.0.2', port: 5060 }];
+    assert.equal(
+      servers.map((server) => invite(main, { server, serviceRoute }).headers['X-Preloaded-Route']),
+      [serviceRoute, serviceRoute, undefined],
+    );
+  });
+
   it("use the domain in a test call and in the SIP engine's fallback", () => {
     const trunk = { ...main, domain: 'ims.example', forwardedCallerId: 'diversion' } as const;
     const identity = `<sip:${OURS}@ims.example>`;

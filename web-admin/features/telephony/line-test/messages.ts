@@ -43,6 +43,18 @@ export const messages = {
     zh: '运营商接受呼叫但不响应 OPTIONS，中继因此显示为不可达。请将 OPTIONS 间隔设为 0。',
   },
   'lineFinding.notNeeded': { en: 'Not required', zh: '无需注册' },
+  'lineFinding.notGranted': {
+    en: 'The carrier answered 200 but kept no registration: its expiry is 0. Ask the carrier whether the account is active, and how many devices may register.',
+    zh: '运营商返回 200，但有效期为 0，注册并未生效。请向运营商确认账号是否已开通，以及允许注册的设备数量。',
+  },
+  'lineFinding.oneRegistration': {
+    en: 'The carrier takes calls only from the node that registered last. Edit the trunk and switch on “Dedicated line”, so that both nodes use one address. Without a carrier’s cable, choose the LAN’s port and a free LAN address.',
+    zh: '运营商只接受最后注册的节点发起的呼叫。请编辑中继并开启“运营商专线”，使两个节点共用一个地址。如无运营商专用线路，请选择院内网的网口和一个空闲的院内地址。',
+  },
+  'lineFinding.nodeLeftOut': {
+    en: 'No call was made from the service address of node {subject}, which the carrier may refuse. Test again when that node is up and holds its address.',
+    zh: '未能从节点 {subject} 的虚拟IP发起呼叫，运营商可能拒绝该地址。请在该节点恢复并回切后重新测试。',
+  },
   'lineFinding.lineFull': {
     en: 'Fewer than two channels are free outside the emergency reserve. Test again later.',
     zh: '急救预留之外的空闲通道不足两个，请稍后再测。',

@@ -10,7 +10,7 @@ import { DIAGNOSES } from '#cluster/schema/diagnosis.js';
 import { configErrors } from '#cluster/schema/errors.js';
 import { LINE_FINDINGS, LINE_STEPS, LINE_TRIALS } from '#cluster/schema/line-test.js';
 import { routeWith } from '#web-admin/http/route.js';
-import { servingNodesOf } from '#web-admin/site-state/model/serving-site.js';
+import { servingAddressesOf, servingNodesOf } from '#web-admin/site-state/model/serving-site.js';
 import { askNode } from '../../platform/config-versions/call-nodes.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
@@ -22,7 +22,9 @@ const Step = Type.Object({
   nodes: frozen(Type.Array(Type.String(), { description: 'The nodes that have had this result.' })),
   diagnosis: Type.Optional(Type.Enum(DIAGNOSES)),
   finding: Type.Optional(Type.Enum(LINE_FINDINGS)),
-  subject: Type.Optional(Type.String({ description: 'The address or trunk that the finding is about.' })),
+  subject: Type.Optional(
+    Type.String({ description: 'The address, trunk or node that the finding is about.' }),
+  ),
   status: Type.Optional(Type.Integer()),
   lossPercent: Type.Optional(Type.Number()),
   suggestion: Type.Optional(
@@ -85,6 +87,7 @@ export const routes = {
       const steps = await runLineTest({
         trunk,
         nodes: testingNodesOf(parts),
+        homeNodeIds: servingAddressesOf(parts.live.siteSnapshot()).map(({ homeNodeId }) => homeNodeId),
         ask: (node, stage, trial) =>
           askNode(parts, node, 'calls', 'testLine', { ...body, id, stage, ...(trial && { trial }) }),
         clock,

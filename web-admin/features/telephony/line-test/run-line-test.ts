@@ -14,6 +14,8 @@ interface LineTestOptions {
   readonly trunk: TelephonyTrunk;
   /** An error of the first node fails the test. Any other node may be down, or run a release without line tests. */
   readonly nodes: readonly string[];
+  /** The nodes from whose service addresses the site calls, whether or not they can be asked. */
+  readonly homeNodeIds: readonly string[];
   readonly ask: (node: string, stage: LineStage, trial?: LineTrial) => Promise<readonly LineStepResult[]>;
   readonly clock: Clock;
 }
@@ -40,6 +42,11 @@ function planTrials(trunk: TelephonyTrunk, { step, diagnosis }: LineStepResult):
   return user === undefined || ownCallerId === 'account' ? [format] : [format, 'account'];
 }
 
+/** Whether the carrier has refused a call, or has not delivered it. */
+function isUndelivered(results: readonly LineStepResult[]): boolean {
+  return results.some(({ step, state }) => (step === 'callOut' || step === 'callIn') && state === 'failed');
+}
+
 class LineTestRun {
   readonly #options: LineTestOptions;
   readonly #steps = new Map<LineStep, TestedStep>();
@@ -56,6 +63,7 @@ class LineTestRun {
     // Unless an ordinary call comes back with audio, a failure would say nothing about forwarding.
     if (this.#steps.get('audio')?.lossPercent !== undefined) await this.#runStage('forwarded');
     this.#reviewReachability();
+    this.#reviewNodes();
     return LINE_STEPS.map((step) => this.#steps.get(step) ?? { step, state: 'untested', nodes: [] });
   }
 
@@ -66,7 +74,7 @@ class LineTestRun {
   /** Keeps each step's worst result. Stops at the first failure, because a carrier may lock an account after several. */
   async #runStage(stage: LineStage): Promise<void> {
     for (const node of this.#options.nodes) {
-      let results = await this.#ask(node, stage);
+      let results = stage === 'call' ? await this.#call(node) : await this.#ask(node, stage);
       // The measurement has little time to spare, so a moment's load on a node can cut it short.
       if (results.some(({ finding }) => finding === 'notMeasured')) results = await this.#ask(node, stage);
       for (const result of results) {
@@ -82,6 +90,34 @@ class LineTestRun {
       }
       if (results.some(({ state }) => state === 'failed')) return;
     }
+  }
+
+  /**
+   * Many IMS networks keep one registration for an account, and refuse calls from any other address. Each node therefore
+   * calls just after its partner has registered. A call that gets through only after the node's own registration proves it.
+   */
+  async #call(node: string): Promise<readonly LineStepResult[]> {
+    const { trunk, nodes } = this.#options;
+    const partner = nodes.find((one) => one !== node);
+    if (trunk.kind !== 'registering' || trunk.line !== undefined || partner === undefined)
+      return this.#ask(node, 'call');
+    const callAfter = async (registered: string): Promise<readonly LineStepResult[]> => {
+      await this.#ask(registered, 'registration');
+      return this.#ask(node, 'call');
+    };
+    const results = await callAfter(partner);
+    if (!isUndelivered(results) || results.some(({ diagnosis }) => diagnosis === 'password')) return results;
+    const isCured = (await callAfter(node)).some(
+      ({ step, state }) => step === 'callIn' && state === 'passed',
+    );
+    // The third call rules out a passing fault.
+    return isCured && isUndelivered(await callAfter(partner))
+      ? results.map(({ step }) =>
+          step === 'callOut'
+            ? { step, state: 'failed', finding: 'oneRegistration' }
+            : { step, state: 'untested' },
+        )
+      : results;
   }
 
   async #tryOthers(node: string, stage: LineStage, result: LineStepResult): Promise<Partial<TestedStep>> {
@@ -107,6 +143,19 @@ class LineTestRun {
     const { step, nodes } = rest;
     const isProbed = this.#options.trunk.optionsEverySeconds > 0;
     this.#steps.set(step, isProbed ? { ...rest, finding: 'noOptions' } : { step, nodes, state: 'passed' });
+  }
+
+  /** Without a dedicated line the carrier sees each service address, so one node's call says nothing about the other's. */
+  #reviewNodes(): void {
+    const { trunk, homeNodeIds } = this.#options;
+    const callOut = this.#steps.get('callOut');
+    if (callOut?.state !== 'passed' || trunk.line !== undefined) return;
+    // After a failure the other node is not asked.
+    if ([...this.#steps.values()].some(({ step, state }) => state === 'failed' && step !== 'reachability'))
+      return;
+    const subject = homeNodeIds.find((id) => !callOut.nodes.includes(id))?.toUpperCase();
+    if (subject !== undefined)
+      this.#steps.set('callOut', { ...callOut, state: 'untested', finding: 'nodeLeftOut', subject });
   }
 
   async #ask(node: string, stage: LineStage, trial?: LineTrial): Promise<readonly LineStepResult[]> {

@@ -41,6 +41,7 @@ export const messages = {
   'trunk.registration': { en: 'Registration', zh: '注册状态' },
   'trunk.notNeeded': { en: 'Not required', zh: '无需注册' },
   'trunk.notTried': { en: 'Pending', zh: '待注册' },
+  'trunk.notGranted': { en: 'with expiry 0', zh: '有效期为 0' },
   'trunk.lines': { en: 'Channels', zh: '并发数' },
   'trunk.callerId': { en: 'Caller ID', zh: '外显号码' },
   'trunk.linesInUse': { en: 'Channels in use', zh: '占用通道' },

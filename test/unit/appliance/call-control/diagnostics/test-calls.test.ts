@@ -76,6 +76,7 @@ class Bench {
       openParty: () => (this.hasParty ? this.tones.open() : Promise.reject(new Error('no port'))),
       isMediaRetired: (address) => isMediaRetired(parseSite(exampleSite()), this.devices, address),
       localAddress: () => undefined,
+      findServiceRoute: () => undefined,
       credentialsOf: () => undefined,
       nextCallId: () => 'n',
       newMediaCallId: () => 'm',

@@ -42,6 +42,7 @@ async function open(...first: TelephonyTrunk[]) {
     },
     isIsolated: () => Promise.resolve(false),
     isStandby: () => false,
+    onServiceRoute: () => undefined,
     newCallId: () => 'call',
   });
   const results: ListedTest[] = [];

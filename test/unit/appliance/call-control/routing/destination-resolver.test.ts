@@ -28,6 +28,7 @@ const PATIENT = { kind: 'trunk', trunkId: 'main', number: '13800000000' } as con
 function openResolver(config: typeof telephony): DestinationResolver {
   return new DestinationResolver({
     findTieRoute: () => undefined,
+    findServiceRoute: () => undefined,
     telephony: config,
     routing: () => routing,
     addresses: new Map(),

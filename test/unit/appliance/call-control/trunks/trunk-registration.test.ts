@@ -27,6 +27,7 @@ class Bench {
       trunks: trunks.map((trunk) => ({ ...trunk, transport })),
       ports: { sip: 5060, sipTls: 5061 },
       clock: this.clock,
+      onServiceRoute: () => undefined,
       newCallId: () => 'id',
       credentialsOf: () => undefined,
       isIsolated: () => Promise.resolve(this.isIsolated),
@@ -143,10 +144,30 @@ spec('trunk registration', (it) => {
     for (; at < 400; at += 1) if ((await bench.pass(at === 0 ? 0 : 1000)) !== '') times.push(at);
     assert.equal(times, [0, 4, 12, 28, 60, 124, 244, 364]);
     assert.is(bench.registrar.list()[0]?.lastStatus, 403);
-    bench.answer = { status: 200, expiresSeconds: 0 };
+    bench.answer = { status: 200, expiresSeconds: 20 };
     await bench.pass(85_000);
     assert.is(bench.registrar.list()[0]?.isRegistered, true);
     assert.is((await bench.pass(9999)) + (await bench.pass(1)), '10.77.0.11:5060 20');
+  });
+
+  for (const expiresSeconds of [12, 8, 1])
+    it(`refreshes a grant of ${String(expiresSeconds)} s at half of it, and asks for 600 s again`, async () => {
+      const bench = new Bench();
+      bench.answer = { status: 200, expiresSeconds };
+      bench.registrar.setHeld('a', true);
+      await bench.clock.advance(expiresSeconds * 500);
+      assert.equal(
+        bench.sent.map((one) => one.expiresSeconds),
+        [600, 600],
+      );
+    });
+
+  it('is not registered by a 200 that grants no time, and backs off', async () => {
+    const bench = new Bench();
+    bench.answer = { status: 200, expiresSeconds: 0 };
+    bench.registrar.setHeld('a', true);
+    await bench.clock.advance(12_000);
+    assert.equal([bench.registrar.list()[0]?.isRegistered, bench.sent.length], [false, 3]);
   });
 
   it('waits while the node is isolated and registers soon afterwards', async () => {

@@ -32,6 +32,7 @@ function Registrations({ of }: { readonly of: readonly SnapshotTrunk[] }): React
     .map(({ homeNodeId, isRegistered, lastStatus }) => (
       <Tag key={homeNodeId} color={isRegistered ? 'green' : lastStatus === 0 ? 'default' : 'red'}>
         {homeNodeId.toUpperCase()} {lastStatus === 0 ? t('trunk.notTried') : lastStatus}
+        {!isRegistered && lastStatus === 200 && ` ${t('trunk.notGranted')}`}
       </Tag>
     ));
 }
