@@ -5,7 +5,7 @@ import { DataKey } from '#cluster/store/data-key.js';
 import { RqliteClient } from '#cluster/store/rqlite-client.js';
 import { panelWith } from '#test/support/panel/open-panel.js';
 
-export interface PanelSetUp {
+interface PanelSetUp {
   readonly storePort: number;
   readonly dataKeyFile: string;
   /** Takes a POST to `/METHOD` for the business process. */

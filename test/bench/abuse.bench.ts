@@ -35,7 +35,6 @@ import type { TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { dataKeyFile } from '#test/support/store/test-data-key.js';
 import { waitFor } from '#test/support/wait.js';
-import type { PanelSetUp } from './abuse-panel-main.js';
 import type { Metrics } from './figures.js';
 import { withCleanUp, type BenchContext } from './frame.js';
 
@@ -92,7 +91,7 @@ async function openGateway(t: TestContext, scene: CampaignScene, storePort: numb
   });
   const panel = fork(new URL('abuse-panel-main.js', import.meta.url));
   t.defer(() => void panel.kill());
-  panel.send({ storePort, dataKeyFile, businessUrl: business.url } satisfies PanelSetUp);
+  panel.send({ storePort, dataKeyFile, businessUrl: business.url });
   const [port] = (await once(panel, 'message', { signal: AbortSignal.timeout(60_000) })) as [string];
   const sockets = Array.from({ length: FLOOD_REQUESTS }, () => connect(Number(port), HOST));
   t.defer(() => {

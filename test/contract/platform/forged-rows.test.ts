@@ -1,6 +1,6 @@
 /** Forges a row in every table that the catalogue classifies as authority, and reads it as the product does. */
 import { readFileSync } from 'node:fs';
-import { deflateSync } from 'node:zlib';
+import { deflateRawSync, deflateSync } from 'node:zlib';
 import { CampaignStore } from '#appliance/business/channels/campaigns/campaign-store.js';
 import { RecipientStore } from '#appliance/business/channels/campaigns/recipient-store.js';
 import { ContactStore } from '#appliance/business/channels/follow-up/contact-store.js';
@@ -16,6 +16,7 @@ import { readSignedPdf } from '#appliance/business/patients/consents/index.js';
 import { readConsent } from '#appliance/business/patients/consents/read-consents.js';
 import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import { OutboxStore } from '#appliance/business/patients/his-outbox/outbox-store.js';
+import { FileStore } from '#appliance/business/patients/patient-index/bulk/file-store.js';
 import { readPatientRecord } from '#appliance/business/patients/patient-index/index-rows.js';
 import { IdentityChecks } from '#appliance/business/patients/patient-index/identity-checks.js';
 import { findRegistry } from '#appliance/business/workforce/qualifications/registry.js';
@@ -198,6 +199,27 @@ const ENCRYPTED: Readonly<Record<string, Probe>> = {
   consents: {
     row: (encrypt) => ({ sealed: encrypt('consents.sealed', MESSAGE) }),
     isUsed: () => isFound(readConsent(context, 'x')),
+  },
+  his_files: {
+    row: (encrypt) => ({
+      state: 'storing',
+      sealed: encrypt(
+        'his_files.sealed',
+        JSON.stringify({ state: 'storing', expiresWallMs: FUTURE_WALL_MS }),
+      ),
+    }),
+    isUsed: () => isFound(new FileStore(context).findStoring()),
+  },
+  his_file_parts: {
+    row: (encrypt) => ({
+      file_id: 'x',
+      position: 0,
+      sealed: encrypt(
+        'his_file_parts.sealed',
+        deflateRawSync('{"fileId":"x","position":0}').toString('base64'),
+      ),
+    }),
+    isUsed: () => isFound(new FileStore(context).findPart('x', 0)),
   },
   his_outbox: {
     row: (encrypt) => ({ state: 'waiting', sealed: encrypt('his_outbox.sealed', '{}') }),

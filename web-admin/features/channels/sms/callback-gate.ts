@@ -3,7 +3,6 @@
  * takes no slot, its body is not read, and it neither raises nor ends an alarm.
  */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
-import type { CopyOf } from '#appliance/business/base/settings.js';
 import { assertAccepted, decideCallback, smsSettings } from '#appliance/business/channels/sms/index.js';
 import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
@@ -29,7 +28,7 @@ const ALARMS: Readonly<Partial<Record<string, string>>> = {
 export class CallbackGate {
   readonly #context: Parts['context'];
   readonly #node: string;
-  readonly #settings: CopyOf<typeof smsSettings>;
+  readonly #settings: ReturnType<typeof smsSettings.follow>;
   readonly #turns: LoadShedder<'callback'>;
   readonly #reloads: RateLimit;
   #reload: Promise<void> | undefined;
