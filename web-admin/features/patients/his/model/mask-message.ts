@@ -1,8 +1,14 @@
 /** Masks the values of a logged message and keeps its structure. Whatever is not recognised is masked. Pure. */
 import type { MessageContent } from '#cluster/contracts/business.js';
 
+/** A line break in a text can start a line with any three letters, such as HIV, so only the names of HL7 v2 are shown. */
+const SEGMENTS =
+  'AI[GLPS]|AL1|ARQ|DG1|DS[CP]|ERR|EVN|FT1|GT1|IN[1-3]|MRG|MS[AH]|NK1|NTE|OB[RX]|ORC|PD1|PID|PR1|PV[12]|QAK|QPD|QR[DF]|RCP|RGS|ROL|RX[ACDEGOR]|SCH|SFT|SPM|TQ[12]|TXA|Z[A-Z0-9]{2}';
 /** In each pattern, the first group is kept and any other match is masked. */
-const HL7 = /(^MSH(?:\|[^|\n]{0,60}){1,11}|^MSA\|[AC][AER]|^[A-Z][A-Z0-9]{2}(?=\|))|[^|^~&\r\n]+/gm;
+const HL7 = new RegExp(
+  String.raw`(^MSH(?:\|[^|\n]{0,60}){1,11}|^MSA\|[AC][AER]|^(?:${SEGMENTS})(?=\|))|[^|^~&\r\n]+`,
+  'gm',
+);
 const REQUEST_LINE = /(^[A-Z]+ https?:\/\/[^/?\s]+|\/[A-Z][A-Za-z]+(?=[/?]|$)|[?&]\w+=)|[^/?&]+/g;
 const JSON_TEXT =
   /("(?:resourceType|status|severity)" ?: ?"[A-Za-z-]{1,30}"|"[A-Za-z_]{1,40}" ?:)|"(?:[^"\\]|\\.)*"?|[^\s{}[\],:"]+/g;

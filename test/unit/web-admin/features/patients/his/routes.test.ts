@@ -144,6 +144,7 @@ spec('message masking', (it) => {
       ],
       ['<a b="Wang">&lt;c d=&quot;138&quot;&gt;HIV=yes 芳</a>', '<a b="*">&lt;c d=&quot;*&quot;&gt;* *</a>'],
       ['HTTP 502\n\nWang 138', 'HTTP 502\n\n*'],
+      ['MSH|^~\\&\rOBX|1|Tests:\rHIV|positive', 'MSH|^~\\&\nOBX|*|*\n*|*'],
     ] as const;
     for (const [request, masked] of cases) assert.is(maskMessage({ request }).request, masked);
     assert.is(maskMessage({ request: '', problem: 'PID-7 is "Wang" 19741225 芳' }).problem, 'PID-7 is * * *');
