@@ -20,7 +20,7 @@ import type { World } from '#appliance/business/patients/assistant/model/dialogu
 import { advance, openDialogue } from '#appliance/business/patients/assistant/model/dialogue.js';
 import { parseJsonMessage } from '#appliance/business/patients/connectors/mapped/json.js';
 import { findText } from '#appliance/business/patients/connectors/mapped/sql/column-text.js';
-import { findWrittenTime } from '#appliance/business/patients/connectors/mapped/written-time.js';
+import { findWrittenTime } from '#cluster/base/written-time.js';
 import { parseXml, selectTexts } from '#appliance/business/patients/connectors/mapped/xml.js';
 import { HisError } from '#appliance/business/patients/connectors/his-adapter.js';
 import { readEvents } from '#appliance/business/patients/connectors/hl7/read-events.js';

@@ -12,7 +12,7 @@ import { LIST_COLUMNS, type ListColumn } from '#cluster/schema/campaign-states.j
 import { isMobileNumber, listVariables } from '#cluster/rules/sms/model/sms-text.js';
 import { businessErrors } from '../../errors.js';
 import { findContradiction } from '../../patients/patient-index/decide-identity.js';
-import { findWrittenTime } from '../../patients/connectors/mapped/written-time.js';
+import { findWrittenTime } from '#cluster/base/written-time.js';
 import { present } from '../../patients/connectors/records.js';
 import { hasLink } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';

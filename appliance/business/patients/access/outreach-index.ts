@@ -23,7 +23,7 @@ import { isLimited, reaches, type Clinic, type Outreach } from './model/clinic-s
 import { recordUse } from './record-use.js';
 import type { AppointmentLink } from './schemas.js';
 
-export type { IndexedPatient };
+export type { IndexedPatient, ScannedAppointment };
 
 export interface PatientSchedule extends IndexedPatient {
   readonly appointments: readonly Appointment[];

@@ -6,7 +6,7 @@ import { dayOf, instantOf, periodOf } from '#cluster/base/calendar.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { StoppedSession } from '#cluster/contracts/campaigns.js';
 import { isOpen } from '../../../patients/connectors/records.js';
-import type { ScannedAppointment } from '../../../patients/patient-index/scan-appointments.js';
+import type { ScannedAppointment } from '../../../patients/access/outreach-index.js';
 import { isInPart } from './clinic-rules.js';
 
 /** Cancellations belong together while no more than this lies between them. A clerk may cancel one booking at a time. */

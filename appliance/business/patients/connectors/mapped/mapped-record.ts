@@ -7,7 +7,7 @@ import { isKey, type Owner } from '../../patient-index/decide-owner.js';
 import { EntryError, IdentityError, type AdapterContext } from '../his-adapter.js';
 import { present, REGION_CODE, shorten } from '../records.js';
 import { quoteCode, splitCodes, type Item } from './transport.js';
-import { findWrittenTime, type WrittenTime } from './written-time.js';
+import { findWrittenTime, type WrittenTime } from '#cluster/base/written-time.js';
 
 export type ReadContext = Pick<AdapterContext, 'timeZone' | 'tally'>;
 

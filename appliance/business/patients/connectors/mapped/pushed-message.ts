@@ -10,7 +10,7 @@ import { MappedRecord, type ReadContext } from './mapped-record.js';
 import { readDoubt, readRows } from './read-records.js';
 import { escapeJson, fillTemplate, renderRequest } from './template.js';
 import { textAt, unwrap, type Message } from './transport.js';
-import { findWrittenTime } from './written-time.js';
+import { findWrittenTime } from '#cluster/base/written-time.js';
 import { parseXmlMessage } from './xml.js';
 
 export type PushConfig = InterfaceOfKind<'push'>;

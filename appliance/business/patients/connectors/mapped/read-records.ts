@@ -17,7 +17,7 @@ import { countUnusable } from '../read-each.js';
 import { isOpen, present, readDeath, readDemographics, REPORT_LENGTH_MAX, shorten } from '../records.js';
 import { findKind, readMark } from '../report-marks.js';
 import type { MappedRecord } from './mapped-record.js';
-import { findWrittenTime } from './written-time.js';
+import { findWrittenTime } from '#cluster/base/written-time.js';
 
 type Times = Pick<Slot, 'startWallMs' | 'endWallMs' | 'isPeriod'>;
 

@@ -1,7 +1,7 @@
 /** Reads values as Chinese hospital systems write them, through the real adapter and a loopback service. */
 import iconv from 'iconv-lite';
 import { takeSample } from '#appliance/business/patients/connectors/mapped/take-sample.js';
-import { findWrittenTime } from '#appliance/business/patients/connectors/mapped/written-time.js';
+import { findWrittenTime } from '#cluster/base/written-time.js';
 import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import { parseInterface } from '#appliance/business/patients/connectors/interfaces/parse-interface.js';
 import {

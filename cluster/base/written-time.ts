@@ -1,7 +1,7 @@
 /** Reads dates, times and periods as hospital systems write them. What can be read in two ways is not read. Pure. */
-import { dateTimeText, isDay, wallMsOf, zoneOffsetMs } from '#cluster/base/calendar.js';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
-import { plainText } from '#cluster/base/written-text.js';
+import { dateTimeText, isDay, wallMsOf, zoneOffsetMs } from './calendar.js';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from './durations.js';
+import { plainText } from './written-text.js';
 
 export interface WrittenTime {
   /** `YYYY-MM-DD` in the hospital's time zone. */
