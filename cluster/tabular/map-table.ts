@@ -50,7 +50,7 @@ const NO_TABLE: Table = { name: '', rows: [], hiddenRows: 0 };
 
 /** Such as 合计：2人, 共2条记录 or 制表人：王芳, without spaces. */
 const TOTAL =
-  /^(?:(?:[合总小共]计|总人?数|(?:grand|sub)?total)(?:人?数|人次)?[:(]?共?(?:\d{1,5}(?!\d)\D{0,8})?|共\d{1,5}[人条名位例个项行]\D{0,4}|(?:制表|填表|填报|审核|打印|导出)(?:人|时间|日期)?:.*)$/i;
+  /^(?:以上)?(?:(?:[合总小共]计|总人?数|(?:grand|sub)?total)(?:人?数|人次)?[:(]?共?(?:\d{1,5}(?!\d)\D{0,8})?|共\d{1,5}[人条名位例个项行]\D{0,4}|(?:制表|填表|填报|审核|打印|导出)(?:人|时间|日期)?:.*)$/i;
 const COUNT = /^(?:\d{1,5}[人条名位例个项行]?|[-—/]*)$/;
 
 /** A row with anything else, such as a name or a phone number, is an entry, whose faults are reported. */

@@ -116,6 +116,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/business/channels/sms/delivery-rules.ts',
       'appliance/business/patients/appointments/contact-changes.ts',
       'appliance/business/patients/connectors/mapped/sql/column-text.ts',
+      'cluster/base/garbled-text.ts',
       'appliance/business/patients/connectors/polling/rules.ts',
       'appliance/business/patients/his-outbox/appointment-writes.ts',
       'appliance/business/patients/patient-index/stored-status.ts',

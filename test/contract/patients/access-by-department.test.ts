@@ -87,6 +87,15 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     );
   });
 
+  it('tells a script which lines of its file are left out', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    await scene.mapClinics();
+    const user = await scene.user('supervisor', 'cardiology');
+    const list = listOf('手机号', ['13911113001', '小计：1人', '13911113002', '合计：2人']);
+    const settings = { ...COMMON, channels: ['agent'], callText: '请复诊', ...list };
+    assert.equal((await user<{ totalLines?: number[] }>('campaigns', settings)).totalLines, [3, 5]);
+  });
+
   it('imports a list as the hospital keeps it, once, and not for another department', async (t) => {
     const scene = await AccessScene.open(t, store);
     await scene.mapClinics();

@@ -1,4 +1,5 @@
 /** Fills a campaign's texts with the values of a recipient. Pure. */
+import { isGarbled } from '#cluster/base/garbled-text.js';
 import { plainText } from '#cluster/base/written-text.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Appointment, Patient } from '#cluster/contracts/patient.js';
@@ -55,9 +56,10 @@ export function hasLink(text: string): boolean {
 
 /**
  * Removes links and phone numbers from a text of the patient index. One operator can load such a text from a file, and
- * no approver sees it before it reaches the patient in the hospital's name.
+ * no approver sees it before it reaches the patient in the hospital's name. A garbled text counts as missing.
  */
-function withoutContacts(text = ''): string {
+function sendable(text = ''): string {
+  if (isGarbled(text)) return '';
   const plain = plainText(text);
   const rest = plain
     .replaceAll(/[!-~]+/g, (word) => (LINK.test(word) ? '' : word))
@@ -72,14 +74,14 @@ export function valuesOf({ name }: Patient, appointment: Appointment, timestamps
     timestamps.format(wallMs).replace(/^\d{8}(\d\d)(\d\d).*/, '$1:$2');
   const local = timestamps.format(startWallMs);
   return present({
-    name: withoutContacts(name),
+    name: sendable(name),
     date: `${local.slice(0, 4)}-${local.slice(4, 6)}-${local.slice(6, 8)}`,
     time: timeOf(startWallMs),
     endTime: endWallMs === undefined ? undefined : timeOf(endWallMs),
     queueNumber,
-    department: withoutContacts(department?.name),
-    doctor: withoutContacts(doctor),
-    location: withoutContacts(location),
+    department: sendable(department?.name),
+    doctor: sendable(doctor),
+    location: sendable(location),
   });
 }
 

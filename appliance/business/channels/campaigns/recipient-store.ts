@@ -176,13 +176,16 @@ function describeNotice({
   withheldFor,
 }: Content): RecipientEntry['notice'] {
   if (corrects === undefined) return null;
-  const names = (
-    ['date', 'time', 'endTime', 'queueNumber', 'department', 'doctor', 'location'] as const
-  ).filter((name) => (isCancellation ? name === 'date' || name === 'time' : corrects[name] !== values[name]));
+  const withPeriod = (one: Values): Values =>
+    one.endTime === undefined ? one : { ...one, time: [one.time, one.endTime].join('-') };
+  const [before, after] = [withPeriod(corrects), withPeriod(values)];
+  const names = (['date', 'time', 'queueNumber', 'department', 'doctor', 'location'] as const).filter(
+    (name) => (isCancellation ? name === 'date' || name === 'time' : before[name] !== after[name]),
+  );
   const write = (one: Values): string => names.flatMap((name) => one[name] ?? []).join(' ');
   return {
-    before: write(corrects),
-    after: isCancellation ? null : write(values),
+    before: write(before),
+    after: isCancellation ? null : write(after),
     withheldFor: withheldFor ?? null,
   };
 }

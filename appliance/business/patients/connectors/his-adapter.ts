@@ -47,6 +47,9 @@ export class HisError extends Error {
 /** The response exceeds a limit. One for a shorter period may not. */
 export class TooLargeError extends HisError {}
 
+/** The HIS has answered with records, of which none can be read. */
+export class UnreadableListError extends HisError {}
+
 /** One record of a response cannot be used. In a list, `readEach` counts it and keeps the others. */
 export class EntryError extends HisError {
   /** Such as `Appointment.status`. It is shown on the interface page. */
@@ -303,7 +306,11 @@ export type HisEvent =
       /** A cancellation may lack the time. */
       readonly appointment: Pick<Appointment, 'id'> &
         Partial<Omit<Appointment, 'status'>> &
-        StoredStatus & { readonly bookedTime?: VisitTime };
+        StoredStatus & {
+          readonly bookedTime?: VisitTime;
+          /** The numbers in an SIU's PID. They count until the patient's own record states one. */
+          readonly copiedPhones?: readonly string[];
+        };
       /** Only from an SIU message. `placerId` is SCH-1, and equals the appointment's ID if SCH-2 is empty. */
       readonly notice?: { readonly sender: string; readonly isNew: boolean; readonly placerId?: string };
     }

@@ -1,6 +1,6 @@
 /** Reads a list in a response so that an unusable entry costs only itself. */
 import { Hl7Error } from '../../base/hl7/message.js';
-import { EntryError, HisError, IdentityError, type Listed, type Tally } from './his-adapter.js';
+import { EntryError, IdentityError, UnreadableListError, type Listed, type Tally } from './his-adapter.js';
 
 export function markPartial<Item>(items: readonly Item[], isPartial: boolean | undefined): Listed<Item> {
   return isPartial === true ? Object.assign([...items], { isPartial }) : items;
@@ -23,7 +23,7 @@ export function countUnusable(error: unknown, tally: Tally | undefined): Error {
 
 /**
  * @param read Returns undefined for a valid entry that does not count.
- * @throws HisError if no entry can be read, because an empty list would tell the patient that there is nothing. It is a
+ * @throws UnreadableListError if no entry can be read, because an empty list would say that there is nothing. It is a
  *   refusal, so that one patient's data does not open the circuit breaker for all.
  */
 export function readEach<Entry, Item>(
@@ -44,7 +44,7 @@ export function readEach<Entry, Item>(
   const [first] = errors;
   if (first === undefined) return items;
   if (errors.length < entries.length) return markPartial(items, true);
-  throw first instanceof IdentityError ? first : new HisError('refused', first.message);
+  throw first instanceof IdentityError ? first : new UnreadableListError('refused', first.message);
 }
 
 /** Like `readEach`, for entries that need further requests. */

@@ -19,12 +19,16 @@ export interface IndexedPatient {
   readonly patient: Patient;
   /** A number that finds this patient, and is not in `patient.phones`, may have come from a file (patient-numbers.ts). */
   readonly hasLoadedNumbers: boolean;
+  /** The patient's own record has stated no number. Those of the card are from the latest booking, discharge or report. */
+  readonly hasCopiedNumbers?: true;
   /** For display only, because it includes the numbers that are not confirmed. */
   readonly allPhones: readonly string[];
   readonly changedWallMs: number;
   /** When each list was last fetched from the HIS. The names without `Owned` are those of release 1.3 (assumed-items.ts). */
   readonly syncedWallMs: Readonly<Partial<Record<ItemKind | `${ItemKind}Owned`, number>>>;
 }
+
+export type Card = Patient & Pick<IndexedPatient, 'hasCopiedNumbers'>;
 
 export interface PatientPage {
   readonly patients: readonly Patient[];
@@ -81,6 +85,10 @@ const ITEMS =
   FROM his_items WHERE patient_ref IN (SELECT value FROM json_each(?)) AND kind = ?
   ORDER BY day DESC NULLS FIRST LIMIT ${String(ITEMS_MAX)}` as const;
 
+type StoredBooking = StoredStatus & {
+  readonly bookedTime?: VisitTime;
+  readonly copiedPhones?: readonly string[];
+};
 type ItemRow = ResultRow<typeof ITEMS>;
 type MergedRow = IndexRow & Pick<TableRow<'his_patients'>, 'merged_wall_ms' | 'synced'>;
 
@@ -117,11 +125,14 @@ export class IndexReader {
   }
 
   /** Returns the known patients, keyed by the ref that was asked for. Follows merges, and leaves out damaged records. */
-  async findEach(refs: readonly string[]): Promise<ReadonlyMap<string, Patient>> {
-    const patients = new Map<string, Patient>();
+  async findEach(refs: readonly string[]): Promise<ReadonlyMap<string, Card>> {
+    const patients = new Map<string, Card>();
     for (let start = 0; start < refs.length; start += REFS_PER_QUERY) {
       const rows = await this.#read([BY_REFS, JSON.stringify(refs.slice(start, start + REFS_PER_QUERY))]);
-      const opened = openGenuine(rows, (row) => [row.asked, this.#patientOf(row).patient] as const);
+      const opened = openGenuine(rows, (row) => {
+        const { patient, hasCopiedNumbers } = this.#patientOf(row);
+        return [row.asked, { ...patient, ...present({ hasCopiedNumbers }) }] as const;
+      });
       for (const [ref, patient] of opened) patients.set(ref, patient);
     }
     return patients;
@@ -148,7 +159,7 @@ export class IndexReader {
    * @param textRef The one report whose text is returned.
    */
   async listItems<Kind extends keyof Items>(
-    { ref, mergedRefs }: IndexedPatient,
+    { ref, mergedRefs, hasCopiedNumbers }: IndexedPatient,
     kind: Kind,
     textRef = '',
   ): Promise<readonly IndexedItem<Kind>[]> {
@@ -185,8 +196,10 @@ export class IndexReader {
         kind === 'report' && own.length > 1
           ? reportOf(own.map((row) => readReportHistory(this.#dataKey, row)).reduce(joinHistories))
           : fields;
-      const { bookedTime, ...stated }: StoredStatus & { readonly bookedTime?: VisitTime } = fields;
+      const { bookedTime, copiedPhones, ...stated }: StoredBooking = fields;
       const item: object = present({
+        // A relative may have made the latest booking, whose number must not get the messages about the others.
+        phones: hasCopiedNumbers && copiedPhones,
         ...(kind === 'appointment' ? settleStatus(settleTime(stated as object)) : joined),
         ...(latest.ref === textRef ? {} : { text: '' }),
       });
@@ -219,11 +232,14 @@ export class IndexReader {
       ...readPatientRecord(this.#dataKey, one),
       mergedWallMs: one.merged_wall_ms,
     }));
+    const allPhones = allPhonesOf(record);
+    const { homePhones = 0, workPhones = 0 } = record.statedWallMs;
     return {
       ref: row.ref,
       mergedRefs: JSON.parse(row.merged_refs) as string[],
       patient: { ...patientOf(record), ...findMergedDeath(record, merged) },
-      allPhones: allPhonesOf(record),
+      allPhones,
+      ...(allPhones.length > 0 && homePhones === 0 && workPhones === 0 && { hasCopiedNumbers: true }),
       hasLoadedNumbers: [record, ...merged].some(({ unconfirmedPhones }) => unconfirmedPhones !== undefined),
       changedWallMs: row.changed_wall_ms,
       syncedWallMs: Object.fromEntries(syncs.toSorted(([, a], [, b]) => a - b)),

@@ -12,6 +12,7 @@ import type { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import {
   HisError,
+  UnreadableListError,
   type Exchange,
   type HisAdapter,
   type HisEvent,
@@ -230,7 +231,13 @@ export class PatientDirectory {
     const isFresh =
       isAsked &&
       (await this.#refresh(deadline, async () => {
-        const events = await link.query((exchange) => list(indexed.patient, exchange));
+        const events = await link
+          .query((exchange) => list(indexed.patient, exchange))
+          .catch(async (error: unknown) => {
+            if (kind === 'appointment' && error instanceof UnreadableListError)
+              await this.#doubtAppointments(indexed, link, askedWallMs);
+            throw error;
+          });
         answer = events;
         const { doubts, removed } =
           kind === 'appointment'
@@ -278,6 +285,18 @@ export class PatientDirectory {
     const { isDeceased, deathDate, ...rest } = stated;
     const patient = this.hasFeed && isDeceased === false ? rest : stated;
     return { kind: 'patient', patient, corrects: this.hasFeed ? 'none' : 'one' };
+  }
+
+  /** Any of the rows that cannot be read may have moved or cancelled an appointment. */
+  async #doubtAppointments(indexed: IndexedPatient, link: InterfaceLink, askedWallMs: number): Promise<void> {
+    const { doubts } = await this.#compareAppointments(indexed, link, markPartial([], true), askedWallMs);
+    if (doubts.length > 0)
+      await this.#parts.ingest.submit({
+        interfaceId: link.config.id,
+        events: doubts,
+        isCurrent: true,
+        askedWallMs,
+      });
   }
 
   /** An appointment that the patient's own list lacks is in doubt. It is removed only if it may be another patient's. */

@@ -80,7 +80,7 @@ export async function readRecipients(workers: ImportCall['workers'], fileBase64:
   const rows = await mapRows(layout, RECIPIENTS, (line, column, fix) =>
     problems.push({ line, column, problem: 'is not valid', fix }),
   );
-  return { rows: linesOf(rows), problems: problems.slice(0, 500) };
+  return { rows: linesOf(rows), problems: problems.slice(0, 500), totalLines: layout.totalLines };
 }
 
 /** Without a file, it checks only the settings. */

@@ -276,13 +276,21 @@ export const routes = {
       { ...SETTINGS, csvBase64: Type.Optional(text(CSV_BASE64_MAX, campaignHints.csvFile.en)) },
       strict,
     ),
-    response: IdParams,
+    response: Type.Object({
+      ...IdParams.properties,
+      totalLines: Type.Optional(
+        Type.Array(Type.Integer(), {
+          description: 'The lines of the file that were left out as totals or signatures, if any.',
+        }),
+      ),
+    }),
     async handle({ context, workers, account, body: { csvBase64, ...settings }, audit }) {
       checkManager(account, settings.kind);
-      const list = csvBase64 === undefined ? {} : await readRecipients(workers, csvBase64);
+      const { totalLines, ...list } =
+        csvBase64 === undefined ? { totalLines: [] } : await readRecipients(workers, csvBase64);
       const id = await createCampaign(context, account, settings, list);
       audit('campaignCreated', id, { name: settings.name });
-      return { id };
+      return { id, ...(totalLines.length > 0 && { totalLines: [...totalLines] }) };
     },
   }),
   'POST /api/campaigns/import': route({

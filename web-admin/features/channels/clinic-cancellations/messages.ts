@@ -28,8 +28,8 @@ export const messages = {
     zh: 'HIS 尚未推送当天的预约。',
   },
   'clinic.incomplete': {
-    en: 'The HIS sends no feed, so only patients who have been looked up are listed. Compare with the HIS, and contact the others with a CSV reminder list.',
-    zh: 'HIS 未推送数据，此处只列出查询过的患者。请与 HIS 核对，并通过 CSV 提醒任务通知其余患者。',
+    en: 'Patients may be missing: the HIS sends no feed, and no complete poll of this day is current. Compare with the HIS, and contact the others with a CSV reminder list.',
+    zh: '名单可能不全：HIS 未推送数据，当天的预约也没有最新的完整轮询结果。请与 HIS 核对，并通过 CSV 提醒任务通知其余患者。',
   },
   'clinic.noPatients': {
     en: 'This doctor has no appointments at this time of day.',

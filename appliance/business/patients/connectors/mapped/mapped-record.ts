@@ -1,4 +1,5 @@
 /** Reads the mapped fields of one row or element. No error quotes more than a short code. */
+import { isGarbled } from '#cluster/base/garbled-text.js';
 import { plainText } from '#cluster/base/written-text.js';
 import { fieldsOf, type FieldKind, type FieldName } from '#cluster/schema/his-catalogue.js';
 import { CONSTANT } from '#cluster/schema/his-keys.js';
@@ -19,7 +20,7 @@ const LONG_FIELDS: Readonly<Record<string, number>> = { text: Infinity, diagnose
 /** Each returns undefined for an unusable value. */
 const TYPES: Readonly<Record<NonNullable<FieldKind['type']>, (text: string) => string | number | undefined>> =
   {
-    text: (text) => shorten(text),
+    text: (text) => (isGarbled(text) ? undefined : shorten(text)),
     region: (text) => (REGION_CODE.test(text) ? text : undefined),
     yuan: (text) => {
       const [, amount] = /^¥? ?(\d{1,6}|\d{0,6}\.\d\d?0{0,8}) ?元?$/.exec(plainText(text)) ?? [];

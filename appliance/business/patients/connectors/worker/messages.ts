@@ -1,13 +1,21 @@
 /** What the business process and a worker thread say to each other. */
 import type { Refusal } from '#cluster/outbound/connector.js';
 import type { OutboundPolicy } from '#cluster/outbound/policy.js';
-import { HisError, IdentityError, TooLargeError, type HisFailure, type Tally } from '../his-adapter.js';
+import {
+  HisError,
+  IdentityError,
+  TooLargeError,
+  UnreadableListError,
+  type HisFailure,
+  type Tally,
+} from '../his-adapter.js';
 
 /** An error loses its class and its own members between threads. */
 interface PackedError {
   readonly message: string;
   readonly failure?: HisFailure;
   readonly isTooLarge?: boolean;
+  readonly isUnreadable?: true;
   readonly doubt?: Pick<IdentityError, 'reason' | 'patients'>;
 }
 
@@ -48,12 +56,14 @@ export function packError(error: unknown): PackedError {
     message: error.message,
     failure: error.failure,
     isTooLarge: error instanceof TooLargeError,
+    ...(error instanceof UnreadableListError && { isUnreadable: true }),
     ...(error instanceof IdentityError && { doubt: { reason: error.reason, patients: error.patients } }),
   };
 }
 
-export function unpackError({ message, failure, isTooLarge, doubt }: PackedError): Error {
+export function unpackError({ message, failure, isTooLarge, isUnreadable, doubt }: PackedError): Error {
   if (failure === undefined) return new Error(message);
   if (doubt !== undefined) return new IdentityError(doubt.reason, message, doubt.patients);
+  if (isUnreadable) return new UnreadableListError(failure, message);
   return new (isTooLarge === true ? TooLargeError : HisError)(failure, message);
 }

@@ -1,20 +1,10 @@
-import iconv from 'iconv-lite';
 import { findText } from '#appliance/business/patients/connectors/mapped/sql/column-text.js';
 import { cases } from '#test/support/cases.js';
 
-const garble = (text: string, stored = 'gbk', read = 'win1252'): string =>
-  iconv.decode(iconv.encode(text, stored), read);
 const kept = (text: string) => [`${text} is read`, text, text] as const;
 
 cases("a column's value", (value: unknown) => findText(value, { charset: 'gb18030' }), [
   ['is unusable as GBK in latin1', '²â¼×', undefined],
-  ['is unusable with second bytes in ASCII', garble('葉珅', 'gbk', 'latin1'), undefined],
-  ['is unusable as one character', garble('男'), undefined],
-  ['is unusable after capitals', garble('CT室'), undefined],
-  ['is unusable beside Chinese', `${garble('陈明')}医生`, undefined],
-  ['is unusable as UTF-8 in latin1', garble('王珅', 'utf8'), undefined],
-  ['is unusable with a replacement character', '测\uFFFD', undefined],
-  ...['José Müller', 'Conceição', 'MÜLLER', '37°C', '5µg', '××', '——', '阿依·买买提', '画“×”处'].map(kept),
   ['is trimmed', ' 测甲 ', '测甲'],
   ['is decoded from bytes', Buffer.from('b2e2bcd7', 'hex'), '测甲'],
   ['is a bit', Buffer.of(1), '1'],

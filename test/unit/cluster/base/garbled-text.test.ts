@@ -1,0 +1,33 @@
+import iconv from 'iconv-lite';
+import { isGarbled } from '#cluster/base/garbled-text.js';
+import { cases } from '#test/support/cases.js';
+
+const garble = (text: string, stored = 'gbk', read = 'win1252'): string =>
+  iconv.decode(iconv.encode(text, stored), read);
+
+cases('a text', (text: string) => isGarbled(text), [
+  ['is garbled as GBK in latin1', '²â¼×', true],
+  ['is garbled with replacement characters read as GBK', '三锟斤拷', true],
+  ['is garbled as question marks', '??', true],
+  ['is garbled with second bytes in ASCII', garble('葉珅', 'gbk', 'latin1'), true],
+  ['is garbled as one character', garble('男'), true],
+  ['is garbled after capitals', garble('CT室'), true],
+  ['is garbled beside Chinese', `${garble('陈明')}医生`, true],
+  ['is garbled as UTF-8 in latin1', garble('王珅', 'utf8'), true],
+  ['is garbled with a replacement character', '测\uFFFD', true],
+  ...[
+    'José Müller',
+    'Conceição',
+    'MÜLLER',
+    '37°C',
+    '5µg',
+    '××',
+    '——',
+    '阿依·买买提',
+    '画“×”处',
+    '王?',
+    '?',
+    '??号',
+    '几楼??',
+  ].map((text) => [`${text} is not garbled`, text, false] as const),
+]);
