@@ -1,5 +1,6 @@
 /** From a polled HIS to the patient's phone: what is missing, doubtful, changed in bulk or changed under way. */
 import { writeDate } from '#appliance/business/channels/campaigns/campaign-messages.js';
+import { RecipientStore } from '#appliance/business/channels/campaigns/recipient-store.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { CORRECTED, ToldScene } from '#test/support/business/told-scene.js';
 import { phoneOf, type HisRow } from '#test/support/his/polled-his.js';
@@ -177,6 +178,23 @@ spec('what patients are told of a polled HIS', { deadlineMs: 120_000 }, (it, bef
     });
     await told.untilAlarm(WITHHELD, false);
     assert.equal(await told.readTickets(), []);
+  });
+
+  it('opens no ticket for a notice that the other node stores during the comparison', async (t) => {
+    const { told, site, id, reminderOf, cancellation } = await open(t);
+    const rows = site.book(1);
+    await told.settle();
+    const { prototype } = RecipientStore;
+    const filterNew = Reflect.get(prototype, 'filterNew');
+    t.defer(() => void (prototype.filterNew = filterNew));
+    prototype.filterNew = async function (this: RecipientStore, channels, contacts) {
+      await store.execute([this.planAdd(id, channels, contacts)], 5000);
+      return filterNew.call(this, channels, contacts) as Promise<typeof contacts>;
+    };
+    set(rows, { status: 'cancelled' });
+    await told.settle();
+    await told.settle();
+    assert.equal([told.read(phoneOf(0)), await told.readTickets()], [[reminderOf(), cancellation], []]);
   });
 
   it('waits for a person if the HIS cancels by deleting rows', async (t) => {

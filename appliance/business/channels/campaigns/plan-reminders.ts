@@ -217,7 +217,7 @@ async function listMessages(
   return messages;
 }
 
-/** @param isPlanned Whether this round adds a message that goes out at once. */
+/** @param isPlanned Whether this round adds a message that goes out at once, or the other node has just added one. */
 async function listTasks(
   parts: CampaignParts,
   round: Comparison,
@@ -264,9 +264,16 @@ export async function planReminders(
     const own = [...wanted.values()].flat().filter((one) => one.channel === channel);
     if (own.length > 0) messages.push(...(await recipients.filterNew([channel], own)));
   }
+  // The other node may have added a message since the recipients were read, which is then not new here.
+  const added =
+    [...wanted.values()].flat().length > messages.length
+      ? (await readPatients(parts, given, refs))[1].filter(({ id }) => !all.some((one) => one.id === id))
+      : [];
   const tasks: Plan['tasks'][number][] = [];
   for (const [subject, own] of wanted) {
-    const isPlanned = own.some((one) => messages.includes(one) && one.dueWallMs <= round.nowWallMs);
+    const isPlanned =
+      own.some((one) => messages.includes(one) && one.dueWallMs <= round.nowWallMs) ||
+      added.some(({ content }) => content.link?.id === subject.indexed.item.id);
     tasks.push(...(await listTasks(parts, round, subject, isPlanned)));
   }
   return {
