@@ -4,6 +4,7 @@ import { createServer, isIPv6, type AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import type { ProviderKind } from '#appliance/business/channels/sms/model/providers.js';
 import { openGateway } from '#appliance/business/channels/sms/providers/index.js';
+import { sendToQueue } from '#appliance/business/channels/sms/sms-fetcher.js';
 import { exchange } from '#appliance/business/channels/surveys/outside-service.js';
 import type { ActiveSurveySettings } from '#appliance/business/channels/surveys/survey-settings.js';
 import { downloadPack } from '#appliance/business/governance/risk/packs.js';
@@ -144,6 +145,8 @@ const CLIENTS: Readonly<Record<string, Client | readonly Client[]>> = {
     sms('mas'),
   ],
   'appliance/business/channels/sms/gateways/session-gateway.ts': [sms('smpp'), sms('cmpp3')],
+  'appliance/business/channels/sms/sms-fetcher.ts': ({ connector, url }) =>
+    sendToQueue(connector, { method: 'POST', url: new URL(url), headers: {}, body: '' }),
   'appliance/business/channels/surveys/outside-service.ts': ({ connector, url }) => {
     const active = { settings: { links: { isOutside: true, url } }, answerKeys: {} };
     return exchange(connector, active as ActiveSurveySettings, [], []);

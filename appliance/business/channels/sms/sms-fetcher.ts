@@ -17,6 +17,16 @@ const PAUSE_MS = 1000;
 const DEADLINE_MS = 15_000;
 const RESPONSE_BYTES_MAX = 512 * 1024;
 
+/** @param signals They end the request before its deadline. */
+export function sendToQueue(
+  connector: FeatureContext['connector'],
+  request: Omit<Parameters<typeof sendHttp>[1], 'signal'>,
+  signals: readonly AbortSignal[] = [],
+): ReturnType<typeof sendHttp> {
+  const signal = AbortSignal.any([AbortSignal.timeout(DEADLINE_MS), ...signals]);
+  return sendHttp(connector, { ...request, signal }, RESPONSE_BYTES_MAX);
+}
+
 export class SmsFetcher {
   readonly #context: FeatureContext;
   readonly #name: QueueName;
@@ -108,17 +118,8 @@ export class SmsFetcher {
         ? provider.openQueue(this.#name, {
             settings: gateway,
             clock,
-            send: (request, isAbortable = false) => {
-              const signals = [
-                AbortSignal.timeout(DEADLINE_MS),
-                ...(isAbortable ? [this.#stopped.signal] : []),
-              ];
-              return sendHttp(
-                connector,
-                { ...request, signal: AbortSignal.any(signals) },
-                RESPONSE_BYTES_MAX,
-              );
-            },
+            send: (request, isAbortable = false) =>
+              sendToQueue(connector, request, isAbortable ? [this.#stopped.signal] : []),
           })
         : undefined;
     this.#open = { settings: link.settings, queue };
