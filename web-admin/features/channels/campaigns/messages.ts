@@ -71,6 +71,10 @@ export const messages = {
     en: 'Notices of changed or cancelled appointments that wait for you: {count}. These patients have not been told. Filter the list by “Change withheld”, check it against the HIS, and send or discard the notices.',
     zh: '有 {count} 条预约变更或取消通知等待您处理，患者尚未收到。请按“变更通知已暂缓”筛选列表，在 HIS 中核对后发送或放弃。',
   },
+  'campaign.withheldForOthers': {
+    en: 'Notices of changed or cancelled appointments that wait: {count}. These patients have not been told. Ask a duty manager to send or discard the notices. A supervisor can do so only for a campaign of their own department.',
+    zh: '有 {count} 条预约变更或取消通知等待处理，患者尚未收到。请联系值班经理发送或放弃这些通知。主管只能处理本科室的任务。',
+  },
   'campaign.discardWithheld': { en: 'Discard the changes', zh: '放弃变更通知' },
   'campaign.discardWithheldSure': {
     en: 'These patients will not be told of this change, and may come as they were told. Discard the notices?',

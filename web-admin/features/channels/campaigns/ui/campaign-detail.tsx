@@ -16,7 +16,7 @@ import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { CATEGORY_APPROVERS } from '#web-admin/auth/model/approval-actions.ts';
-import { managersOf } from '../model/roles.ts';
+import { managersOf, mayControl } from '../model/roles.ts';
 import { BroadcastApproval } from './broadcast-approval.tsx';
 import { CampaignForm } from './campaign-form.tsx';
 import { countOf, isPending, ProgressBar, REFRESH_MS, StateTag } from './progress.tsx';
@@ -43,7 +43,7 @@ function Controls({ campaign, show }: Props & { readonly show: (id: string) => v
   const { id, state, settings } = campaign;
   const isBroadcast = settings.kind === 'broadcast';
   const isManager = useHasRole(...managersOf(settings.kind));
-  const isOpen = isManager && !hasEnded(campaign);
+  const isOpen = mayControl(useSite().account, settings) && !hasEnded(campaign);
   const control =
     (action: 'start' | 'pause' | 'resume' | 'stop' | 'sendWithheld' | 'discardWithheld', count?: number) =>
     (): void =>
@@ -203,6 +203,7 @@ function Notices({ campaign }: Props): ReactNode {
   const { state, settings, obstacle, smsProblem, doNotContact } = campaign;
   const unwritten = countOf(campaign, ({ result }) => result === 'declinedUnwritten');
   const withheld = countWithheld(campaign);
+  const mayDecide = mayControl(useSite().account, settings);
   const planned = settings.channels.map((channel) => {
     const count = countOf(campaign, (one) => one.channel === channel && isPending(one));
     return `${t(`campaignChannel.${channel}`)} ${numberText(count)}`;
@@ -220,7 +221,10 @@ function Notices({ campaign }: Props): ReactNode {
       'error',
       smsProblem !== null && t('campaign.smsProblem', { problem: codeText(t, 'sendProblem', smsProblem) }),
     ],
-    ['warning', withheld > 0 && t('campaign.withheld', { count: withheld })],
+    [
+      'warning',
+      withheld > 0 && t(mayDecide ? 'campaign.withheld' : 'campaign.withheldForOthers', { count: withheld }),
+    ],
     ['warning', unwritten > 0 && t('campaign.unwritten', { count: unwritten })],
   ] as const;
   return notices.map(([type, title]) => title && <Notice key={title} type={type} title={title} />);

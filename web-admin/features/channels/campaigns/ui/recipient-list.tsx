@@ -14,10 +14,10 @@ import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { codeText } from '#web-admin/ui/i18n.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { managersOf } from '../model/roles.ts';
+import { mayControl } from '../model/roles.ts';
 import { countOf } from './progress.tsx';
 
 const BADGES: Partial<Record<RecipientState, 'success' | 'error' | 'warning'>> = {
@@ -32,7 +32,7 @@ export function RecipientList(props: {
 }): ReactNode {
   const { campaign, reload } = props;
   const { isBusy, notice, send } = useSubmission();
-  const isManager = useHasRole(...managersOf(campaign.settings.kind));
+  const mayDecide = mayControl(useSite().account, campaign.settings);
   const withheld = countOf(campaign, (one) => one.result === 'withheld');
   const { t, minute, phone } = useTranslator();
   const [state, setState] = useState<RecipientState>();
@@ -142,7 +142,7 @@ export function RecipientList(props: {
           column(t('common.result'), resultOf),
           column(t('campaign.attempts'), 'attempts'),
           column(t('campaign.changed'), (one) => at(one.changedWallMs)),
-          column(t('common.action'), decisionOf, { hidden: !isManager || withheld === 0 }),
+          column(t('common.action'), decisionOf, { hidden: !mayDecide || withheld === 0 }),
         ]}
       />
     </>

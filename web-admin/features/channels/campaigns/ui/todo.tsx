@@ -2,9 +2,9 @@ import type { ReactNode } from 'react';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { QueryTodo, TODO_REFRESH_MS } from '#web-admin/ui/todo.tsx';
-import { REMINDER_MANAGERS } from '../model/roles.ts';
+import { mayControl, REMINDER_MANAGERS } from '../model/roles.ts';
 
 function useCount(
   enabled: boolean,
@@ -27,7 +27,12 @@ export function CampaignsTodo(): ReactNode {
     ({ state, settings, obstacle }) =>
       state === 'running' && settings.kind !== 'broadcast' && obstacle !== null,
   );
-  const withheld = useCount(isManager, ({ counts }) => counts.some(({ result }) => result === 'withheld'));
+  const { account } = useSite();
+  const withheld = useCount(
+    isManager,
+    ({ counts, settings }) =>
+      mayControl(account, settings) && counts.some(({ result }) => result === 'withheld'),
+  );
   return (
     <>
       {mayAssign && <QueryTodo path="reminders" text={t('campaign.unattended')} query={unattended} />}
