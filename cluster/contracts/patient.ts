@@ -152,6 +152,8 @@ export interface Encounter {
   readonly isUnnumbered?: true;
   /** The live feed has announced it. An encounter that is known only from a file starts no follow-up. */
   readonly isLive?: true;
+  /** The numbers that came with it, if the patient's own record has stated none. They may be another person's. */
+  readonly phones?: readonly string[];
 }
 
 /** A patient's answers to one questionnaire of a follow-up plan. */

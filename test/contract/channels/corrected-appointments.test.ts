@@ -134,7 +134,7 @@ spec('reminders and notices under corrections', { deadlineMs: 60_000 }, (it, bef
     await scene.feed({
       kind: 'appointment',
       patientId: 'P4',
-      appointment: { id: 'B4', startWallMs, status: 'booked' },
+      appointment: { id: 'B4', startWallMs, status: 'booked', phones: [numberOf(4)] },
     });
     for (const index of [1, 2, 3, 4, 5]) await cancel(index);
     await settle();

@@ -59,7 +59,8 @@ spec('doubtful values of a HIS', { deadlineMs: 90_000 }, (it, before) => {
     const owner = { patientId: 'P0', patientName: '测甲', patientPhones: phoneOf(5) };
     site.his.reports = [{ ...owner, id: 'R1', status: 'final', name: '血常规', time: site.at(0) }];
     await told.step();
-    assert.equal((await site.card(0))?.patient.phones, [phoneOf(5)]);
+    assert.equal((await site.card(0))?.reports.length, 1);
+    assert.is((await site.card(0))?.patient.phones, undefined);
     await told.start();
     site.book(1, { patientPhones: '' });
     await told.settle();

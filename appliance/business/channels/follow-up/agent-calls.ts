@@ -57,7 +57,7 @@ function withTask<Result>(
 }
 
 async function describe(parts: FollowUpParts, contact: Contact, request: Agent): Promise<FollowUpTask> {
-  const followed = await parts.patients.find(contact.patientRef);
+  const followed = await parts.patients.findContacted(contact);
   const step = stepOf(contact, respondentOf(request), nowOf(parts.clock));
   const task = {
     id: contact.id,
@@ -88,7 +88,7 @@ async function take(parts: FollowUpParts, request: Agent): Promise<string | null
     );
     if (contact === undefined) break;
     const { ref: patientRef = contact.patientRef, number = '' } =
-      (await patients.find(contact.patientRef)) ?? {};
+      (await patients.findContacted(contact)) ?? {};
     const key = `follow-up ${contact.id} agent ${String(contact.agentAttempts)}`;
     const freeWallMs = (await admitContacts(parts, [{ key, patientRef, number }])).get(key);
     if (freeWallMs === undefined) {
@@ -144,7 +144,7 @@ export function agentHandlers(parts: FollowUpParts): Omit<Handlers<FollowUpContr
         // Another member of the family may pick up this time.
         const agentDueWallMs = nowOf(clock) + RESERVATION_MS;
         await contacts.save({ ...contact, sessionHash: null, sessionUntilWallMs: 0, agentDueWallMs });
-        return { number: (await patients.find(contact.patientRef))?.number ?? '' };
+        return { number: (await patients.findContacted(contact))?.number ?? '' };
       });
     },
     verifyFollowUpCall: (request) =>

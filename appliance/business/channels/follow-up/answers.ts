@@ -81,7 +81,7 @@ export async function verify(
   const { contacts, patients, clock } = parts;
   const { channel } = respondent;
   if (stepOf(contact, respondent, nowOf(clock)).kind !== 'identify') return contact;
-  const followed = await patients.find(contact.patientRef);
+  const followed = await patients.findContacted(contact);
   const isUnique =
     followed !== undefined && (channel === 'agent' || (await patients.canIdentifyAlone(followed)));
   const proof = channel === 'agent' && digits.length === 6 ? 'idEnding' : 'birthDate';
@@ -121,7 +121,7 @@ async function planEscalation(
     const comment = planEvent(parts, earlier.ticket_id, { eventId: id, actor: '', kind: 'comment', text });
     return { ticketId: earlier.ticket_id, statements: [comment] };
   }
-  const [followed, findDueTimes] = await Promise.all([patients.find(contact.patientRef), loadSla(parts)]);
+  const [followed, findDueTimes] = await Promise.all([patients.findContacted(contact), loadSla(parts)]);
   const phone = followed?.number ?? '';
   const ticket = planOpenTicket(dataKey, findDueTimes, {
     ticketId: id,

@@ -64,6 +64,8 @@ export interface Contact {
   readonly dueWallMs: number | null;
   readonly patientRef: string;
   readonly enrolledWallMs: number;
+  /** The local date of the discharge or visit. */
+  readonly anchorDay: string;
   readonly endReason: EndReason | null;
   readonly planId: string;
   readonly version: number;
@@ -100,7 +102,7 @@ const SELECT = `SELECT c.id, enrolment_id AS enrolmentId, revision, c.day, opens
     token_hash AS tokenHash, failures, session_hash AS sessionHash, session_until_wall_ms AS sessionUntilWallMs, agent,
     agent_attempts AS agentAttempts, agent_failures AS agentFailures, agent_due_wall_ms AS agentDueWallMs,
     answered_wall_ms AS answeredWallMs, ticket_id AS ticketId, write_id AS writeId, due_wall_ms AS dueWallMs,
-    patient_ref AS patientRef, created_wall_ms AS enrolledWallMs, end_reason AS endReason, e.plan_id AS planId,
+    patient_ref AS patientRef, created_wall_ms AS enrolledWallMs, e.day AS anchorDay, end_reason AS endReason, e.plan_id AS planId,
     version_id AS versionId, version, c.proof
   FROM follow_up_contacts c CROSS JOIN follow_up_enrolments e ON e.id = enrolment_id
   CROSS JOIN follow_up_versions v ON v.id = version_id`;

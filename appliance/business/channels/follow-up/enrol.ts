@@ -1,6 +1,7 @@
 /** Starts and ends the enrolments of the patients whose data has changed. */
 import { nowOf } from '#cluster/base/clock.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
+import type { Encounter } from '#cluster/contracts/patient.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import { readClinicMap } from '../../patients/access/clinic-map.js';
@@ -94,10 +95,16 @@ function planAdd(
   ];
 }
 
+interface CheckedPatient extends FollowedPatient {
+  readonly encounters: readonly Encounter[];
+  /** The card's number and those of the encounters. */
+  readonly numbers: readonly string[];
+}
+
 async function listPatients(
   parts: FollowUpParts,
   checks: readonly Check[],
-): Promise<readonly FollowedPatient[]> {
+): Promise<readonly CheckedPatient[]> {
   const { patients, dataKey } = parts;
   const refs = new Set<string>();
   for (const { kind, key, sealed } of checks) {
@@ -107,25 +114,32 @@ async function listPatients(
     for (const { ref } of await patients.listHolders(number)) refs.add(ref);
   }
   const found = await Promise.all([...refs].map((ref) => patients.find(ref)));
-  return [...new Map(found.flatMap((one) => (one === undefined ? [] : [[one.ref, one] as const]))).values()];
+  const distinct = new Map(found.flatMap((one) => (one === undefined ? [] : [[one.ref, one] as const])));
+  return Promise.all(
+    [...distinct.values()].map(async (one) => {
+      const encounters = await patients.listEncounters(one);
+      const numbers = [one.number, ...encounters.map((encounter) => patients.numberOf(encounter))];
+      return { ...one, encounters, numbers: numbers.filter(Boolean) };
+    }),
+  );
 }
 
 /** Starts the channels again for each invitation that has gone, or would go, to a number that is no longer the patient's. */
 async function planReinvitations(
   { store, dataKey, clock }: FollowUpParts,
-  patients: readonly FollowedPatient[],
+  patients: readonly CheckedPatient[],
 ): Promise<readonly Statement[]> {
   const numbers = new Map(
-    patients.flatMap(({ ref, mergedRefs, number }) =>
-      [ref, ...mergedRefs].map((one) => [one, number] as const),
-    ),
+    patients.flatMap((one) => [one.ref, ...one.mergedRefs].map((ref) => [ref, one.numbers] as const)),
   );
   const invitations = await store.read([INVITATIONS, JSON.stringify([...numbers.keys()])]);
   return invitations.flatMap(({ id, patientRef, deliveryId, sms, call }): Statement[] => {
     const content =
       sms === null ? dataKey.decrypt('outbound_calls.sealed', call ?? '') : dataKey.decrypt(SMS_FIELD, sms);
     const { number } = JSON.parse(content) as { number: string };
-    return number === numbers.get(patientRef) ? [] : [[INVITE_AGAIN, nowOf(clock), id, deliveryId]];
+    return numbers.get(patientRef)?.includes(number) === true
+      ? []
+      : [[INVITE_AGAIN, nowOf(clock), id, deliveryId]];
   });
 }
 
@@ -142,16 +156,18 @@ async function handleBatch(parts: FollowUpParts): Promise<boolean> {
     readClinicMap(parts),
   ]);
   const plans = rows.map(withPlan);
-  const optedOut = await new RecipientStore(parts).filterDoNotContact(changed.map(({ number }) => number));
-  const planPatient = async (followed: FollowedPatient): Promise<readonly Statement[]> => {
-    const { ref, mergedRefs, patient, number } = followed;
-    const [encounters, enrolments] = await Promise.all([
-      patients.listEncounters(followed),
-      store.read([ENROLMENTS, JSON.stringify([ref, ...mergedRefs])]),
-    ]);
+  const optedOut = await new RecipientStore(parts).filterDoNotContact(
+    changed.flatMap(({ numbers }) => numbers),
+  );
+  const planPatient = async (followed: CheckedPatient): Promise<readonly Statement[]> => {
+    const { ref, mergedRefs, patient, number, encounters } = followed;
+    const enrolments = await store.read([ENROLMENTS, JSON.stringify([ref, ...mergedRefs])]);
     const facts = {
       isDeceased: patient.isDeceased === true,
       isOptedOut: optedOut.has(number),
+      optedOutEncounters: encounters
+        .filter((one) => optedOut.has(patients.numberOf(one)))
+        .map(({ id }) => id),
       clinicMap,
       encounters,
       enrolments: enrolments.map(withPlan),

@@ -1,9 +1,13 @@
 /** The patient index as plans read it. It asks the leader, because a decision from a stale replica would not be revisited. */
 import type { Encounter } from '#cluster/contracts/patient.js';
-import type { DataContext } from '../../base/context.js';
+import type { FeatureContext } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
+import { readClinicMap } from '../../patients/access/clinic-map.js';
 import type { IndexedPatient, OutreachIndex } from '../../patients/access/outreach-index.js';
 import { findPatientNumber } from '../campaigns/campaign-rules.js';
+import { RecipientStore } from '../campaigns/recipient-store.js';
+import type { Contact } from './contact-store.js';
+import { listAnchors } from './model/decide-enrolments.js';
 
 export interface FollowedPatient extends IndexedPatient {
   /** In E.164 form, or empty if the patient has no number. */
@@ -12,13 +16,15 @@ export interface FollowedPatient extends IndexedPatient {
 
 export class FollowedPatients {
   readonly index: OutreachIndex['atLeader'];
+  readonly #context: FeatureContext;
   readonly #his: OutreachIndex;
   readonly #routing: NumberPlanSource;
 
-  constructor({ store }: DataContext, his: OutreachIndex) {
+  constructor(context: FeatureContext, his: OutreachIndex) {
+    this.#context = context;
     this.index = his.atLeader;
     this.#his = his;
-    this.#routing = new NumberPlanSource(store);
+    this.#routing = new NumberPlanSource(context.store);
   }
 
   /** As of the last `load`. */
@@ -35,8 +41,28 @@ export class FollowedPatients {
   /** Follows merges. */
   async find(ref: string): Promise<FollowedPatient | undefined> {
     if (this.#routing.current === undefined || !this.#his.keys.isReady) await this.load();
-    const [indexed, plan] = [await this.index.find(ref), this.#routing.current];
-    return indexed && { ...indexed, number: (plan && findPatientNumber(indexed.patient, plan)) ?? '' };
+    const indexed = await this.index.find(ref);
+    return indexed && { ...indexed, number: this.numberOf(indexed.patient) };
+  }
+
+  /** Like `find`. If the card has no number, the contact goes to that of its own discharge or visit. */
+  async findContacted({ patientRef, plan, anchorDay }: Contact): Promise<FollowedPatient | undefined> {
+    const followed = await this.find(patientRef);
+    if (followed?.number !== '') return followed;
+    const facts = {
+      clinicMap: await readClinicMap(this.#context),
+      encounters: await this.listEncounters(followed),
+    };
+    const [anchor] = listAnchors(facts, { plan, day: anchorDay }, this.#context.timeZone);
+    const number = this.numberOf(anchor?.encounter ?? {});
+    // An opt-out finds its patients by the card's numbers, so it has not ended this enrolment.
+    const optedOut = await new RecipientStore(this.#context).filterDoNotContact([number]);
+    return optedOut.has(number) ? followed : { ...followed, number };
+  }
+
+  numberOf(record: Pick<Encounter, 'phones'>): string {
+    const plan = this.#routing.current;
+    return (plan && findPatientNumber(record, plan)) ?? '';
   }
 
   async listEncounters(patient: IndexedPatient): Promise<readonly Encounter[]> {

@@ -122,7 +122,7 @@ async function decideInvitation(
   if (patients.routing !== undefined && waitsForHoliday(patients.routing, contact.plan.department, openDays))
     return postpone(contact, nowWallMs + RETRY_MS);
   const retry = (problem: ContactProblem): Contact => postpone({ ...contact, problem }, nowWallMs + RETRY_MS);
-  const patient = await patients.find(contact.patientRef);
+  const patient = await patients.findContacted(contact);
   if (patient === undefined || patient.number === '') return retry('noNumber');
   const canIdentify = await patients.canIdentifyAlone(patient);
   const isMobile = isMobileNumber(patient.number);

@@ -306,11 +306,7 @@ export type HisEvent =
       /** A cancellation may lack the time. */
       readonly appointment: Pick<Appointment, 'id'> &
         Partial<Omit<Appointment, 'status'>> &
-        StoredStatus & {
-          readonly bookedTime?: VisitTime;
-          /** The numbers in an SIU's PID. They count until the patient's own record states one. */
-          readonly copiedPhones?: readonly string[];
-        };
+        StoredStatus & { readonly bookedTime?: VisitTime };
       /** Only from an SIU message. `placerId` is SCH-1, and equals the appointment's ID if SCH-2 is empty. */
       readonly notice?: { readonly sender: string; readonly isNew: boolean; readonly placerId?: string };
     }

@@ -8,8 +8,9 @@ import { present } from '../connectors/records.js';
 import { decryptFields, readPatientRecord, readReportHistory, type IndexRow } from './index-rows.js';
 import type { ItemKind } from './index-writer.js';
 import { fullIdOf, type Booking } from './match-appointment.js';
+import { findItemPhones, type ItemNumbers } from './patient-numbers.js';
 import { joinHistories, reportOf } from './report-history.js';
-import { allPhonesOf, patientOf, type PatientRecord } from './update-patient.js';
+import { allPhonesOf, inheritedPhonesOf, patientOf, type PatientRecord } from './update-patient.js';
 import { settleStatus, type StoredStatus } from './stored-status.js';
 import { settleTime } from './stored-time.js';
 
@@ -17,18 +18,16 @@ export interface IndexedPatient {
   readonly ref: string;
   readonly mergedRefs: readonly string[];
   readonly patient: Patient;
-  /** A number that finds this patient, and is not in `patient.phones`, may have come from a file (patient-numbers.ts). */
+  /** A number that finds this patient, and is not in `patient.phones`, may have come from a file or another record (patient-numbers.ts). */
   readonly hasLoadedNumbers: boolean;
-  /** The patient's own record has stated no number. Those of the card are from the latest booking, discharge or report. */
-  readonly hasCopiedNumbers?: true;
+  /** See `inheritedPhonesOf`. They get the messages about the items of that release, and no others. */
+  readonly inheritedPhones?: readonly string[];
   /** For display only, because it includes the numbers that are not confirmed. */
   readonly allPhones: readonly string[];
   readonly changedWallMs: number;
   /** When each list was last fetched from the HIS. The names without `Owned` are those of release 1.3 (assumed-items.ts). */
   readonly syncedWallMs: Readonly<Partial<Record<ItemKind | `${ItemKind}Owned`, number>>>;
 }
-
-export type Card = Patient & Pick<IndexedPatient, 'hasCopiedNumbers'>;
 
 export interface PatientPage {
   readonly patients: readonly Patient[];
@@ -85,10 +84,7 @@ const ITEMS =
   FROM his_items WHERE patient_ref IN (SELECT value FROM json_each(?)) AND kind = ?
   ORDER BY day DESC NULLS FIRST LIMIT ${String(ITEMS_MAX)}` as const;
 
-type StoredBooking = StoredStatus & {
-  readonly bookedTime?: VisitTime;
-  readonly copiedPhones?: readonly string[];
-};
+type StoredBooking = StoredStatus & ItemNumbers & { readonly bookedTime?: VisitTime };
 type ItemRow = ResultRow<typeof ITEMS>;
 type MergedRow = IndexRow & Pick<TableRow<'his_patients'>, 'merged_wall_ms' | 'synced'>;
 
@@ -125,14 +121,11 @@ export class IndexReader {
   }
 
   /** Returns the known patients, keyed by the ref that was asked for. Follows merges, and leaves out damaged records. */
-  async findEach(refs: readonly string[]): Promise<ReadonlyMap<string, Card>> {
-    const patients = new Map<string, Card>();
+  async findEach(refs: readonly string[]): Promise<ReadonlyMap<string, Patient>> {
+    const patients = new Map<string, Patient>();
     for (let start = 0; start < refs.length; start += REFS_PER_QUERY) {
       const rows = await this.#read([BY_REFS, JSON.stringify(refs.slice(start, start + REFS_PER_QUERY))]);
-      const opened = openGenuine(rows, (row) => {
-        const { patient, hasCopiedNumbers } = this.#patientOf(row);
-        return [row.asked, { ...patient, ...present({ hasCopiedNumbers }) }] as const;
-      });
+      const opened = openGenuine(rows, (row) => [row.asked, this.#patientOf(row).patient] as const);
       for (const [ref, patient] of opened) patients.set(ref, patient);
     }
     return patients;
@@ -159,7 +152,7 @@ export class IndexReader {
    * @param textRef The one report whose text is returned.
    */
   async listItems<Kind extends keyof Items>(
-    { ref, mergedRefs, hasCopiedNumbers }: IndexedPatient,
+    { ref, mergedRefs, patient, inheritedPhones = [] }: IndexedPatient,
     kind: Kind,
     textRef = '',
   ): Promise<readonly IndexedItem<Kind>[]> {
@@ -192,15 +185,16 @@ export class IndexReader {
     }
     const items = [...byId.values()].map(({ fields, rows: own }) => {
       const [latest] = own;
+      const { bookedTime, messagePhones, ...stated }: StoredBooking = fields;
       const joined =
         kind === 'report' && own.length > 1
           ? reportOf(own.map((row) => readReportHistory(this.#dataKey, row)).reduce(joinHistories))
-          : fields;
-      const { bookedTime, copiedPhones, ...stated }: StoredBooking = fields;
+          : stated;
       const item: object = present({
-        // A relative may have made the latest booking, whose number must not get the messages about the others.
-        phones: hasCopiedNumbers && copiedPhones,
         ...(kind === 'appointment' ? settleStatus(settleTime(stated as object)) : joined),
+        ...((kind === 'appointment' || kind === 'encounter') && {
+          phones: findItemPhones(fields as ItemNumbers, patient.phones, inheritedPhones),
+        }),
         ...(latest.ref === textRef ? {} : { text: '' }),
       });
       return {
@@ -232,15 +226,16 @@ export class IndexReader {
       ...readPatientRecord(this.#dataKey, one),
       mergedWallMs: one.merged_wall_ms,
     }));
-    const allPhones = allPhonesOf(record);
-    const { homePhones = 0, workPhones = 0 } = record.statedWallMs;
+    const inheritedPhones = inheritedPhonesOf(record);
     return {
       ref: row.ref,
       mergedRefs: JSON.parse(row.merged_refs) as string[],
       patient: { ...patientOf(record), ...findMergedDeath(record, merged) },
-      allPhones,
-      ...(allPhones.length > 0 && homePhones === 0 && workPhones === 0 && { hasCopiedNumbers: true }),
-      hasLoadedNumbers: [record, ...merged].some(({ unconfirmedPhones }) => unconfirmedPhones !== undefined),
+      allPhones: allPhonesOf(record),
+      ...(inheritedPhones.length > 0 && { inheritedPhones }),
+      hasLoadedNumbers: [record, ...merged].some(
+        (one) => one.unconfirmedPhones !== undefined || inheritedPhonesOf(one).length > 0,
+      ),
       changedWallMs: row.changed_wall_ms,
       syncedWallMs: Object.fromEntries(syncs.toSorted(([, a], [, b]) => a - b)),
     };

@@ -27,7 +27,13 @@ import {
   type ItemFields,
 } from './index-rows.js';
 import { fullIdOf, isHeld, isInDoubt, isMove, listCandidates, type Booking } from './match-appointment.js';
-import { afterConfirmation, afterMessage, listChanges, type KeyOf } from './patient-numbers.js';
+import {
+  afterConfirmation,
+  afterMessage,
+  keepNumbersWithItems,
+  listChanges,
+  type KeyOf,
+} from './patient-numbers.js';
 import { historyOf, historyOfAnswer, joinHistories } from './report-history.js';
 import { continueRecord, patientOf, updatePatient, type PatientRecord } from './update-patient.js';
 import { decideStatus, unconfirmed, type StoredStatus } from './stored-status.js';
@@ -253,7 +259,10 @@ export class IndexWriter {
       listRows: () => [...new Map([...rows, ...written]).values()],
       findEarlierRow: (ref) => rows.get(ref),
     };
-    const statements = events.flatMap((event) => this.#plan(event, draft));
+    // The approver of a file is shown only the card's numbers.
+    const statements = (file ? events : keepNumbersWithItems(events)).flatMap((event) =>
+      this.#plan(event, draft),
+    );
     for (const [ref, row] of written) rows.set(ref, row);
     return statements;
   }
@@ -395,6 +404,8 @@ export class IndexWriter {
     const values = isListedByHis ? { ...item, isOnlyInFile: false } : item;
     const fields = encryptFields(this.#context.dataKey, 'his_items.fields', values);
     const stated = Object.fromEntries(Object.keys(fields).map((name) => [name, [eventWallMs, nowWallMs]]));
+    // What is not in `stated` is written only to a new row. It keeps the item from the numbers that release 1.3 left on the card.
+    const initial = event.kind === 'medication' ? {} : { messagePhones: [] };
     const row = draft.findRow(ref);
     const merged = predictMerge(row, fields, draft);
     draft.file?.noteItem(
@@ -413,7 +424,11 @@ export class IndexWriter {
       patientRef,
       event.kind,
       dayOf(wallMs),
-      JSON.stringify({ ...fields, stated }),
+      JSON.stringify({
+        ...encryptFields(this.#context.dataKey, 'his_items.fields', initial),
+        ...fields,
+        stated,
+      }),
       eventWallMs,
       nowWallMs,
       isCurrent,
@@ -581,7 +596,7 @@ export class IndexWriter {
     const stored = readPatientRecord(this.#context.dataKey, row);
     const planUpdate = (updated: PatientRecord): readonly Statement[] => {
       const { confirmedPhone } = draft;
-      const record = afterMessage(updated, patient, this.#keyOf);
+      const record = isSecondary ? updated : afterMessage(updated, patient, this.#keyOf);
       const confirmed =
         confirmedPhone === undefined ? record : afterConfirmation(record, confirmedPhone, this.#keyOf);
       // A file's changes get their entries when it is stored (bulk/loaded-files.ts).

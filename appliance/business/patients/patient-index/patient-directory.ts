@@ -202,7 +202,7 @@ export class PatientDirectory {
   }
 
   /**
-   * Returns whether a number by which a patient was found has come from a file or a merged record, and has not been confirmed
+   * Returns whether a number by which a patient was found has come from a file, a booking or a merged record, and has not been confirmed
    * since. The HIS no longer updates a merged record, so the patient may have given that number up.
    */
   isUnconfirmed(number: string, { hasLoadedNumbers, mergedRefs, patient }: IndexedPatient): boolean {

@@ -13,7 +13,7 @@ type Values = Omit<Patient, 'phones' | 'sex'> & {
 
 export interface PatientRecord {
   readonly values: Values;
-  /** The time of the event that last stated each value. 0 for a secondary source. */
+  /** The time of the event that last stated each value. 0 for a secondary source, which states no numbers. */
   readonly statedWallMs: Readonly<Partial<Record<keyof Values, number>>>;
   readonly authority?: string;
   readonly idType?: string;
@@ -30,9 +30,10 @@ export interface UpdateSource {
 }
 
 const PHONES_MAX = 10;
+const PHONE_LISTS = ['homePhones', 'workPhones'] as const;
 
 /** An unusable number erases no stored one, and a masked number such as 139****0001 stands for the one that it fits. */
-function readPhones(
+export function readPhones(
   written: readonly string[] | undefined,
   stored: readonly string[] = [],
   isCallable: (number: string) => boolean = () => true,
@@ -77,6 +78,8 @@ export function updatePatient(
   const values = { id: stated.id, ...record?.values };
   const statedWallMs = { ...record?.statedWallMs };
   const update = (name: keyof Values, value: unknown): void => {
+    // The number of a booking, a discharge or a report may be a relative's.
+    if (isSecondary && PHONE_LISTS.some((list) => list === name)) return;
     // A death counts from any source, because a missed one sends reminders to the bereaved.
     const onlyFills =
       isSecondary && !(stated.isDeceased === true && ['isDeceased', 'deathDate'].includes(name));
@@ -143,10 +146,19 @@ export function allPhonesOf({
   return [...new Set([...homePhones, ...workPhones])];
 }
 
+/** Returns the numbers that release 1.3 has put on the card from a booking, a discharge or a report. */
+export function inheritedPhonesOf({ values, statedWallMs }: PatientRecord): readonly string[] {
+  return PHONE_LISTS.flatMap((list) => (statedWallMs[list] === 0 ? (values[list] ?? []) : []));
+}
+
+/** `phones` is absent until the patient's own record has stated numbers, or that there are none. */
 export function patientOf(record: PatientRecord): Patient {
   const { homePhones, workPhones, sex, ...values } = record.values;
+  const own = PHONE_LISTS.filter((list) => record.values[list] && record.statedWallMs[list] !== 0);
+  const numbers = new Set(own.flatMap((list) => record.values[list] ?? []));
   const phones =
-    (homePhones ?? workPhones) &&
-    allPhonesOf(record).filter((one) => record.unconfirmedPhones?.includes(one) !== true);
+    own.length === 0
+      ? undefined
+      : [...numbers].filter((one) => record.unconfirmedPhones?.includes(one) !== true);
   return { id: values.id, ...present({ ...values, phones, sex: sex === '' ? undefined : sex }) };
 }

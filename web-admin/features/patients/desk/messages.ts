@@ -185,8 +185,8 @@ export const messages = {
   'auditDetail.appointmentChange': { en: 'Change: {value}', zh: '更改：{value}' },
   'auditDetail.hisOutcome': { en: 'Outcome: {value}', zh: '结果：{value}' },
   'desk.unconfirmedNumber': {
-    en: 'This number came from an imported file or a merged record. Until it is confirmed, it gets no reminders and no self-service.',
-    zh: '该号码来自导入的文件或已合并的档案。确认之前，它收不到提醒，也不能使用自助服务。',
+    en: 'This number came from an imported file, a merged record or another record such as a booking. Until it is confirmed, it gets no self-service and no messages about new records.',
+    zh: '该号码来自导入的文件、已合并的档案或预约等其他记录。确认之前，它不能使用自助服务，也收不到新记录的消息。',
   },
   'desk.confirmNumber': { en: 'Confirm the number', zh: '确认号码' },
   'desk.confirmNumberSure': {

@@ -36,6 +36,8 @@ export interface Enrolment {
 export interface PatientFacts {
   readonly isDeceased: boolean;
   readonly isOptedOut: boolean;
+  /** The IDs of the encounters whose own number is on the do-not-contact list. */
+  readonly optedOutEncounters?: readonly string[];
   readonly clinicMap: ClinicMap;
   readonly encounters: readonly Encounter[];
   /** Oldest first. */
@@ -58,7 +60,7 @@ function findAnchor(encounter: Encounter, trigger: Plan['trigger']): number | un
 const foldCode = (code: string): string => code.normalize('NFKC').replaceAll(/[.\s]/g, '').toUpperCase();
 
 function matches(
-  { clinicMap }: PatientFacts,
+  { clinicMap }: Pick<PatientFacts, 'clinicMap'>,
   plan: Plan & Pick<Outreach, 'owner'>,
   encounter: Encounter,
 ): boolean {
@@ -105,7 +107,11 @@ interface Anchor {
 }
 
 /** Returns the discharges or visits that justify an enrolment as they are now recorded, latest first. */
-function listAnchors(facts: PatientFacts, { plan, day }: Enrolment, zone: string): readonly Anchor[] {
+export function listAnchors(
+  facts: Pick<PatientFacts, 'clinicMap' | 'encounters'>,
+  { plan, day }: Pick<Enrolment, 'plan' | 'day'>,
+  zone: string,
+): readonly Anchor[] {
   return facts.encounters
     .flatMap((encounter) => {
       const wallMs = findAnchor(encounter, plan.trigger);
@@ -150,7 +156,9 @@ function decideEnd(
   const hasLater = ofPlan.some((one) => one.day > enrolment.day && listAnchors(facts, one, zone).length > 0);
   if (kept !== enrolment || hasLater) return 'superseded';
   if (ofPlan.some(({ endReason }) => endReason === 'declined')) return 'declined';
-  return facts.isOptedOut ? 'optedOut' : null;
+  return facts.isOptedOut || facts.optedOutEncounters?.includes(anchor.encounter.id) === true
+    ? 'optedOut'
+    : null;
 }
 
 /**

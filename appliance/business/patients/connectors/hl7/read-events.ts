@@ -3,7 +3,7 @@ import { VERSION_PATTERN } from '../../../base/hl7/acknowledgement.js';
 import type { Envelope } from '../../../base/hl7/charset.js';
 import { Hl7Error, type Message, type Segment } from '../../../base/hl7/message.js';
 import { unconfirmed } from '../../patient-index/stored-status.js';
-import type { HisEvent, StatedPatient } from '../his-adapter.js';
+import type { HisEvent } from '../his-adapter.js';
 import { isSameAuthority } from '../../patient-index/decide-identity.js';
 import { isOpen, present, shorten } from '../records.js';
 import { findEncounter } from './read-encounter.js';
@@ -22,7 +22,6 @@ type Reader = (message: Message, dialect: Dialect, wallMs: number) => HisEvent[]
 
 /** Keeps one message from holding up the store. */
 const EVENTS_MAX = 200;
-const PHONES_MAX = 10;
 
 const eventOf = (message: Message): string => message.header.get(9, 2) || (message.find('EVN')?.get(1) ?? '');
 
@@ -94,13 +93,9 @@ const readMerge: Reader = (message, dialect) =>
   });
 
 /** Returns the patient of a message that is about something else, followed by the events that `read` returns. */
-function withPatient(
-  pid: Segment,
-  dialect: Dialect,
-  read: (patientId: string, patient: StatedPatient) => HisEvent[],
-): HisEvent[] {
+function withPatient(pid: Segment, dialect: Dialect, read: (patientId: string) => HisEvent[]): HisEvent[] {
   const patient = readPatient(pid, dialect);
-  return [{ kind: 'patient', patient, isSecondary: true }, ...read(patient.id, patient)];
+  return [{ kind: 'patient', patient, isSecondary: true }, ...read(patient.id)];
 }
 
 function readNotice(message: Message) {
@@ -115,7 +110,7 @@ function readNotice(message: Message) {
 const readBooking =
   (implied?: 'booked'): Reader =>
   (message, dialect) =>
-    withPatient(getOnly(message, 'PID'), dialect, (patientId, { phones }) => {
+    withPatient(getOnly(message, 'PID'), dialect, (patientId) => {
       const status = findAppointmentStatus(getOnly(message, 'SCH')) ?? implied;
       if (status === 'requested') {
         if (eventOf(message) === 'S12') return [];
@@ -134,15 +129,12 @@ const readBooking =
       // S18 to S22 add, change or remove a resource, and need not repeat the time.
       const needsTime = !isClosed && /^S1[234]$/.test(eventOf(message));
       const slot = needsTime ? readSlot(message, dialect) : readSchedule(message, dialect);
-      // The approver of a file is shown only the card's numbers.
-      const copiedPhones =
-        dialect.isHistory === true ? undefined : phones?.slice(0, PHONES_MAX).map((one) => shorten(one));
       return [
         {
           kind: 'appointment',
           patientId,
           notice: readNotice(message),
-          appointment: { ...slot, ...present({ status, copiedPhones }) },
+          appointment: { ...slot, ...present({ status }) },
         },
       ];
     });

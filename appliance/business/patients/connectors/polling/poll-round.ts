@@ -3,7 +3,6 @@ import { addDays, dayOf } from '#cluster/base/calendar.js';
 import type { Patient } from '#cluster/contracts/patient.js';
 import { capabilitiesOf } from '#cluster/schema/his-capabilities.js';
 import type { FeatureContext } from '../../../base/feature.js';
-import type { Card } from '../../patient-index/index-reader.js';
 import { isPending, unconfirmed } from '../../patient-index/stored-status.js';
 import { HisError, type HisEvent, type PolledRow, type StatedPatient } from '../his-adapter.js';
 import { present } from '../records.js';
@@ -303,7 +302,7 @@ export class PollRound {
     row: Row,
     versions: readonly Stored[],
     item: StoredItem | undefined,
-    card: Card | undefined,
+    card: Patient | undefined,
   ): Promise<readonly Change[]> {
     const { ref, key, digest, day } = row;
     const { generation, isFirst } = this.#feed;
@@ -366,7 +365,7 @@ export class PollRound {
   /** @returns Undefined for a new record that must wait for its patient's number or date of birth. */
   async #findEvents(
     { patient, item }: Row,
-    card: Card | undefined,
+    card: Patient | undefined,
     state: Readonly<Record<'isIndexed' | 'isBaseline' | 'wasEnded', boolean>>,
   ): Promise<readonly HisEvent[] | undefined> {
     const { keys, directory, links } = this.#parts;
@@ -385,9 +384,7 @@ export class PollRound {
       lacksBirthDate || (isContacted && this.#needsLookup({ ...patient, ...present({ phones }) }, card))
         ? await this.#source.findPatients(patient.id, links.findFor('patients'))
         : [];
-    const isIncomplete =
-      lacksBirthDate ||
-      (phones === undefined && (card?.phones === undefined || card.hasCopiedNumbers === true));
+    const isIncomplete = lacksBirthDate || (phones === undefined && card?.phones === undefined);
     if (found === undefined && !state.isIndexed && isIncomplete) {
       this.#hasDeferred = true;
       return undefined;
@@ -408,11 +405,9 @@ export class PollRound {
   }
 
   /** A row only fills the gaps of a card, so only the patient's own record can correct a name or a number. */
-  #needsLookup(stated: Patient, card: Card | undefined): boolean {
+  #needsLookup(stated: Patient, card: Patient | undefined): boolean {
     const { keys, directory, links } = this.#parts;
     if (card?.phones === undefined) return stated.phones === undefined;
-    // The number of a report or a discharge may be a relative's.
-    if (card.hasCopiedNumbers && stated.phones === undefined) return true;
     if ((stated.name ?? card.name) !== card.name) return true;
     if (directory.hasFeed || links.all.some(({ config }) => capabilitiesOf(config).includes('pollPatients')))
       return false;

@@ -229,7 +229,7 @@ export class ReviewList {
     if (row === undefined) return [];
     const keyOf = (number: string): string => this.#parts.keys.findPhoneKey(number) ?? number;
     const stored = readPatientRecord(dataKey, row);
-    const source = { eventWallMs: 0, isCurrent: true, isSecondary: event.isSecondary === true };
+    const source = { eventWallMs: 1, isCurrent: true, isSecondary: event.isSecondary === true };
     return listNewProofs(
       stored,
       updatePatient(isReplaced ? undefined : stored, event.patient, source),

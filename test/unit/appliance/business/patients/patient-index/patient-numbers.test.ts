@@ -1,6 +1,9 @@
+import type { HisEvent } from '#appliance/business/patients/connectors/his-adapter.js';
 import {
   afterConfirmation,
   afterMessage,
+  findItemPhones,
+  keepNumbersWithItems,
   listChanges,
   listNewProofs,
 } from '#appliance/business/patients/patient-index/patient-numbers.js';
@@ -21,6 +24,72 @@ const recordOf = (values: Values): PatientRecord => ({ values: { id: 'P1', ...va
 const withPhones = (...homePhones: string[]) => recordOf({ homePhones });
 const trustedOf = (record: PatientRecord) => patientOf(record).phones;
 const load = () => ({ ...withPhones(OWN, LOADED, THIRD), unconfirmedPhones: [LOADED, THIRD] });
+
+cases(
+  'the numbers for messages about an item',
+  ([item, card]: readonly [Parameters<typeof findItemPhones>[0], string[] | undefined]) =>
+    findItemPhones(item, card, [LOADED]),
+  [
+    ['are those given for the booking', [{ phones: [THIRD], messagePhones: [OWN] }, undefined], [THIRD]],
+    ['even if the card has one', [{ phones: [THIRD] }, [OWN]], [THIRD]],
+    ['else those of its message', [{ phones: [], messagePhones: [THIRD] }, undefined], [THIRD]],
+    ['unless the own record has one', [{ messagePhones: [THIRD] }, [OWN]], undefined],
+    ['or has cleared it', [{ messagePhones: [THIRD] }, []], undefined],
+    ["are the card's unconfirmed ones for an item of release 1.3", [{}, undefined], [LOADED]],
+    ['but not for a later item', [{ messagePhones: [] }, undefined], undefined],
+  ],
+);
+
+const sent = (phones: string[], more = {}): HisEvent => ({
+  kind: 'patient',
+  patient: { id: 'P1', phones },
+  isSecondary: true,
+  ...more,
+});
+const booking = (status: 'booked' | 'cancelled', patientId = 'P1'): HisEvent => ({
+  kind: 'appointment',
+  patientId,
+  appointment: { id: 'A1', status },
+});
+
+cases(
+  'the number of a message',
+  (events: readonly HisEvent[]) => JSON.stringify(keepNumbersWithItems(events)[1]).includes('messagePhones'),
+  [
+    ['stays with its booking', [sent([THIRD]), booking('booked')], true],
+    [
+      'stays with its discharge',
+      [sent([THIRD]), { kind: 'encounter', patientId: 'P1', encounter: { id: 'V1' } }],
+      true,
+    ],
+    ['does not redirect a cancellation', [sent([THIRD]), booking('cancelled')], false],
+    ["does not reach another patient's booking", [sent([THIRD]), booking('booked', 'P2')], false],
+    ['replaces none if it is masked', [sent(['137****7000']), booking('booked')], false],
+    [
+      "is the card's if the message is the own record",
+      [sent([OWN], { isSecondary: false }), booking('booked')],
+      false,
+    ],
+  ],
+);
+
+spec('a number that release 1.3 has taken from another record', (it) => {
+  const inherited = {
+    ...recordOf({ homePhones: [LOADED, THIRD], workPhones: [OWN] }),
+    statedWallMs: { homePhones: 0, workPhones: 5 },
+  };
+
+  it('is trusted only once an agent has confirmed that very number', () => {
+    assert.equal(trustedOf(inherited), [OWN]);
+    assert.equal(trustedOf(afterConfirmation(inherited, LOADED, keyOf)), [LOADED, OWN]);
+  });
+
+  it('is neither replaced nor confirmed by a further such record', () => {
+    const source = { eventWallMs: 9, isCurrent: true, isSecondary: true };
+    const record = updatePatient(inherited, { id: 'P1', phones: [LOADED] }, source);
+    assert.equal([trustedOf(record), record.values.homePhones], [[OWN], [LOADED, THIRD]]);
+  });
+});
 
 spec('a number that release 1.3.0 has marked as unconfirmed', (it) => {
   it('is not trusted, even after an update or a merge', () => {
