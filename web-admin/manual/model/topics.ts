@@ -110,7 +110,9 @@ const ALARMS: Readonly<Record<string, Guide>> = {
   backup: ['administrator/backup', 'alarms', '告警'],
   recoveryKit: ['administrator/backup', 'the-recovery-kit', '恢复包'],
   breakGlass: ['compliance/recordings', 'break-glass', '紧急调阅'],
+  'business.campaignNoticesWithheld': ['agent/campaigns', 'withheld-changes', '暂缓的变更通知'],
   'business.chatCode business.codeGuessing business.phoneCode': ['administrator/self-service-limits'],
+  'business.clinicSessionStopped': ['agent/clinic-cancellations', 'if-the-his-stops-a-session', 'his-停诊时'],
   'business.consents': ['compliance/consents'],
   'business.hisBacklog business.hisDeadLetters': [
     'administrator/his-interfaces',
