@@ -24,7 +24,7 @@ const SERVER_URL = `http://${SPACE.addresses[0]!.split('/')[0]!}:8080`;
 const SERVER = `
 let notes = 0;
 require('http').createServer(async (request, response) => {
-  const isNote = (await require('stream/consumers').text(request)).includes('note/');
+  const isNote = (await require('stream/consumers').text(request)).includes('/note');
   const code = isNote && notes++ === 0 ? 'AE' : 'AA';
   response.end(request.url === '/metadata'
     ? '{"resourceType":"CapabilityStatement","fhirVersion":"4.0.1"}'
