@@ -102,6 +102,7 @@ cases<Given & { readonly records?: readonly (readonly Owner[])[]; readonly isPar
       { records: [[{ id: 'P1' }], [{ id: '0' }, BY_NUMBER]] },
       ['R0,R1', 'sent'],
     ],
+    ['has it also as the only record', { records: [[BY_NUMBER]] }, ['R0', 'sent']],
     [
       'lacks it if the number is shared',
       { records: [[BY_NUMBER]], holderIds: ['P1', 'P2'] },
@@ -247,5 +248,24 @@ cases<{
     ],
     ['is not sent with an ID that stands for none', { values: { patientId: '0' } }, ['refused', 'key bill']],
     ['is switched off if its results cannot have the ID', { results: ['sum'] }, ['refused']],
+  ],
+);
+
+cases<readonly [keyof HisAdapter, MappedOperation['name']]>(
+  'an operation that is asked by name alone',
+  ([method, name]) =>
+    observe(
+      mapping(name, '{{patientName}}'),
+      {},
+      (send) => ({ [method]: () => send([]) }),
+      (adapter) => (adapter[method] as ((patient: Patient) => Promise<unknown>) | undefined)?.(PATIENT),
+    ),
+  [
+    ['lists no appointments', ['listAppointments', 'listAppointments'], ['refused']],
+    ['reads no whole reports', ['readWholeReports', 'listReports'], ['refused']],
+    ['lists no medication', ['listMedication', 'listMedication'], ['refused']],
+    ['does not book', ['book', 'book'], ['absent']],
+    ['does not confirm', ['confirm', 'confirm'], ['absent']],
+    ['does not cancel', ['cancel', 'cancel'], ['absent']],
   ],
 );
