@@ -16,7 +16,7 @@ const RETRIED = `SELECT iif(parts = 0, 'refused', 'missing') AS result /* string
   FROM sms_messages INDEXED BY sms_messages_state WHERE state IN ('waiting', 'sending') AND created_wall_ms <= ?1
     AND (problem IS NOT NULL OR NOT EXISTS (SELECT 1 FROM sms_messages WHERE claimed_wall_ms > ?1))
   LIMIT ?2`;
-/** Some gateways send no receipts. One that has sent any since the settings were saved is expected to go on. */
+/** Some gateways send no receipts. One that has sent any since the settings were saved must keep sending them. */
 const ENDED = `WITH receipts (are_expected) AS MATERIALIZED (SELECT ?3 OR EXISTS (SELECT 1 FROM sms_submissions WHERE status IS NOT NULL
     AND wall_ms >= (SELECT activated_wall_ms FROM config_versions WHERE kind = 'sms' AND is_active)))
   SELECT iif(state = 'delivered' OR (state = 'sent' AND NOT (SELECT are_expected FROM receipts)), 'arrived', 'missing') AS result /* string */,

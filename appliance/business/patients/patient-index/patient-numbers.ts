@@ -116,7 +116,7 @@ export function listChanges(
 }
 
 /**
- * Names each value with which somebody could newly pass as the patient. A name counts, because the next message under it
+ * Names each value with which a stranger could newly pass as the patient. A name counts, because the next message under it
  * would be believed. The list is shown to an approver, who may not see patients.
  */
 export function listNewProofs(before: PatientRecord, after: PatientRecord, keyOf: KeyOf): readonly string[] {

@@ -557,7 +557,7 @@ export type CallEvent =
       readonly isTwoWay: boolean;
       readonly isUnheard: boolean;
     }
-  /** A person says how the emergency has ended, and the call goes on. */
+  /** A person says how the emergency has ended. The call continues. */
   | { readonly kind: 'wordGiven'; readonly word: EmergencyOutcome }
   /** A person ends the emergency and its call deliberately. */
   | { readonly kind: 'emergencyClosed'; readonly word: EmergencyOutcome }

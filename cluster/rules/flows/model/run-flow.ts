@@ -516,7 +516,7 @@ class Run {
     if (!/^\d$/.test(key)) return undefined;
     const longer = { ...entry, digits: (entry.digits + key).slice(0, CODE_DIGITS.long) };
     if (entry.isComplete !== true) return this.#onCodeDigits(step, longer);
-    // The caller goes on typing a long code while its first six digits are being checked.
+    // The caller keeps typing a long code while its first six digits are being checked.
     this.#change({ entry: longer });
     return undefined;
   }

@@ -67,7 +67,7 @@ export function listPastDays(
   return Array.from({ length }, (_, index) => addDays(doneDay, -1 - index));
 }
 
-/** Whether somebody still relies on a record that its list no longer has. */
+/** Whether a patient or an agent still relies on a record that its list no longer has. */
 export function isMissed(item: StoredItem, cancelsByDeleting: boolean, nowWallMs: number): boolean {
   // A discharge has no state for doubt.
   if (item.status === 'ended') return cancelsByDeleting && (item.endWallMs ?? 0) > nowWallMs - REVOCABLE_MS;

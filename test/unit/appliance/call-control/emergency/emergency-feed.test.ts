@@ -69,7 +69,7 @@ cases(
       'open in er',
     ],
     ['closes with the word in a callback', [ended('helped', { callback: CALLBACK })], 'helped'],
-    ['stays open while a call with a word goes on', [{}, { word: { kind: 'helped' } }], 'open in er'],
+    ['stays open while a call with a word continues', [{}, { word: { kind: 'helped' } }], 'open in er'],
     [
       'closes at once if it is not urgent',
       [{}, { ...ROUTINE, word: { kind: 'notEmergency' } }],

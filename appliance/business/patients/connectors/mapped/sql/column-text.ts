@@ -3,7 +3,7 @@ import { dateTimeText, wallMsOf } from '#cluster/base/calendar.js';
 import { isGarbled } from '#cluster/base/garbled-text.js';
 
 export interface Reading {
-  /** Of binary columns, which is how a view returns GBK text that is stored under another character set. */
+  /** The character set of binary columns. A view uses them to return GBK text that is stored under another set. */
   readonly charset: string;
   /** Set if the database's times without an offset are not in the hospital's time zone. */
   readonly zones?: { readonly database: string; readonly hospital: string } | undefined;
