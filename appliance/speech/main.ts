@@ -23,6 +23,7 @@ import { SPEECH_ADDRESS, speechFiles } from '#firmware-config/paths/speech-files
 import { describeSetting, readSetting } from '#firmware-config/load/recogniser-setting.js';
 import { Voice } from '#cluster/rules/speech/voice.js';
 import { openRecogniser, proveRecogniser } from './engines/open-recogniser.js';
+import { LEVEL_MODEL, openVoiceModel } from './engines/voice-models.js';
 import { speechErrors } from './errors.js';
 import { EchoFilter } from './model/clean-text.js';
 import { SpeechService } from './speech-service.js';
@@ -31,7 +32,9 @@ const RECEIVE_BUFFER_BYTES = 4 * 1024 * 1024;
 const clock = new RealClock();
 
 async function check([settingFile = '', prompts = '']: readonly string[]): Promise<void> {
-  const recogniser = await openRecogniser(await readSetting(settingFile), clock);
+  const setting = await readSetting(settingFile);
+  await openVoiceModel(setting);
+  const recogniser = await openRecogniser(setting, clock);
   process.stdout.write(await proveRecogniser(recogniser, prompts));
 }
 
@@ -41,12 +44,18 @@ async function serve(args: readonly string[]): Promise<void> {
   const files = speechFiles(node);
   const prompts = `${node.paths.wardline}/artefacts/prompts`;
   const [setting, voice] = await Promise.all([readSetting(files.setting), Voice.load(prompts)]);
+  // The recogniser verifies every file of its folder, so the status reports a damaged detector.
+  const voiceModel = await openVoiceModel(setting).catch((error: unknown) => {
+    log.error({ err: error }, 'the voice detector cannot be loaded');
+    return LEVEL_MODEL;
+  });
   const service = new SpeechService({
     processId: randomBytes(6).toString('hex'),
     engine: setting.engine,
     model: describeSetting(setting),
     open: () => openRecogniser(setting, clock),
     prove: (recogniser) => proveRecogniser(recogniser, prompts),
+    voiceModel,
     echoes: new EchoFilter((character) => voice.findReading(character)),
     clock,
     log,

@@ -10,7 +10,7 @@ import { speechErrors } from './errors.js';
 import { EventFeed } from './event-feed.js';
 import type { EchoFilter } from './model/clean-text.js';
 import { TELEPHONE_RATE, upsample } from './model/signal.js';
-import { VoiceDetector } from './model/voice-detector.js';
+import { VoiceDetector, type VoiceModel } from './model/voice-detector.js';
 import { Scheduler } from './scheduler.js';
 import { Streams } from './streams.js';
 
@@ -20,6 +20,7 @@ export interface SpeechServiceOptions extends Pick<SpeechStatus, 'engine' | 'mod
   readonly open: () => Promise<Recogniser>;
   /** Rejects unless the recogniser understands the known clip. */
   readonly prove: (recogniser: Recogniser) => Promise<unknown>;
+  readonly voiceModel: VoiceModel;
   readonly echoes: EchoFilter;
   readonly clock: Clock;
   readonly log: Log;
@@ -53,12 +54,13 @@ export class SpeechService {
 
   constructor(options: SpeechServiceOptions) {
     this.#options = options;
-    const { processId, clock } = options;
+    const { processId, voiceModel, clock } = options;
     this.#startedWallMs = clock.wallMs();
     this.#feed = new EventFeed(processId, clock);
     this.#scheduler = new Scheduler(clock);
     this.streams = new Streams({
       processId,
+      voiceModel,
       onStart: (start) => {
         this.#feed.add({ kind: 'started', ...start });
       },
@@ -120,11 +122,13 @@ export class SpeechService {
   async #test(aLaw: Buffer): Promise<string> {
     const recogniser = this.#recogniser;
     if (recogniser === undefined) throw speechErrors.SPEECH_TEST_SKIPPED({ reason: this.#health.state });
-    const detector = new VoiceDetector();
-    const pause = new Float32Array(TELEPHONE_RATE);
-    const sounds = [pause, Float32Array.from(aLaw, (byte) => decodeALaw(byte) / 32_768), pause];
+    const withPauses = new Float32Array(aLaw.length + 2 * TELEPHONE_RATE);
+    withPauses.set(
+      Float32Array.from(aLaw, (byte) => decodeALaw(byte) / 32_768),
+      TELEPHONE_RATE,
+    );
     let heard = '';
-    for (const event of sounds.flatMap((sound) => detector.push(sound))) {
+    for (const event of await new VoiceDetector(this.#options.voiceModel).push(withPauses)) {
       if (event.kind !== 'ended') continue;
       const { text, skipped } = await this.#scheduler.submit({
         priority: 'agent',
@@ -138,12 +142,13 @@ export class SpeechService {
   }
 
   #status(): SpeechStatus {
-    const { engine, model } = this.#options;
+    const { engine, model, voiceModel } = this.#options;
     return {
       ...this.#health,
       ...this.#scheduler.status(),
       engine,
       model,
+      detector: voiceModel.name,
       startedWallMs: this.#startedWallMs,
       streams: {
         waiting: this.streams.count('waiting'),

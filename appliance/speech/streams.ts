@@ -6,10 +6,11 @@ import type { Clock } from '#cluster/base/clock.js';
 import { findRtpAudio } from '#cluster/base/rtp-packet.js';
 import { decodeALaw } from '#cluster/base/tone.js';
 import type { SpeechPriority, SpeechStart, SpeechStream } from '#cluster/contracts/speech.js';
-import { PAUSE_MS, VoiceDetector, type VoiceEvent } from './model/voice-detector.js';
+import { PAUSE_MS, VoiceDetector, type VoiceEvent, type VoiceModel } from './model/voice-detector.js';
 
 export interface StreamsOptions {
   readonly processId: string;
+  readonly voiceModel: VoiceModel;
   readonly onStart: (start: SpeechStart) => void;
   /** @param samples The utterance at 8 kHz. */
   readonly onEnd: (start: SpeechStart, endWallMs: number, samples: Float32Array) => void;
@@ -19,6 +20,8 @@ export interface StreamsOptions {
 interface Party {
   stream: SpeechStream;
   readonly detector: VoiceDetector;
+  /** Resolves when the detector has worked through everything that it was given. */
+  detected: Promise<void>;
   lastPacketMs: number;
   /** The utterance in progress. */
   start: SpeechStart | undefined;
@@ -51,7 +54,8 @@ export class Streams {
       const key = `${stream.legId} ${stream.callId}`;
       const party = this.#parties.get(key) ?? {
         stream,
-        detector: new VoiceDetector(),
+        detector: new VoiceDetector(this.#options.voiceModel),
+        detected: Promise.resolve(),
         lastPacketMs: nowMs,
         start: undefined,
       };
@@ -72,13 +76,20 @@ export class Streams {
     if (party === undefined || audio === undefined) return;
     party.lastPacketMs = this.#options.clock.monotonicMs();
     const samples = new Float32Array(audio.samples).map((byte) => SAMPLES[byte] ?? 0);
-    this.#handle(party, party.detector.push(samples));
+    this.#detect(party, () => party.detector.push(samples));
   }
 
-  #handle(party: Party, events: readonly VoiceEvent[]): void {
+  #detect(party: Party, step: () => readonly VoiceEvent[] | Promise<readonly VoiceEvent[]>): void {
+    const packetMs = party.lastPacketMs;
+    party.detected = party.detected.then(async () => {
+      this.#handle(party, await step(), packetMs);
+    });
+  }
+
+  #handle(party: Party, events: readonly VoiceEvent[], packetMs: number): void {
     const { processId, onStart, onEnd, clock } = this.#options;
     for (const event of events) {
-      const wallMs = Math.round(clock.wallMs() - (clock.monotonicMs() - party.lastPacketMs) - event.agoMs);
+      const wallMs = Math.round(clock.wallMs() - (clock.monotonicMs() - packetMs) - event.agoMs);
       if (event.kind === 'started') {
         const { callId, legId, speaker, priority } = party.stream;
         this.#utterances += 1;
@@ -98,7 +109,7 @@ export class Streams {
     const { clock } = this.#options;
     if (party.start !== start) return;
     const idleMs = clock.monotonicMs() - party.lastPacketMs;
-    if (idleMs >= PAUSE_MS) this.#handle(party, party.detector.flush());
+    if (idleMs >= PAUSE_MS) this.#detect(party, () => party.detector.flush());
     else
       clock.schedule(PAUSE_MS - idleMs, () => {
         this.#endWhenIdle(party, start);

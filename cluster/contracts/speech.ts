@@ -69,6 +69,8 @@ export interface SpeechStatus {
   readonly engine: 'local' | 'funasr';
   /** The name of the model, or the URL of the FunASR server. */
   readonly model: string;
+  /** What tells speech from other sound. Release 1.3 does not report it. */
+  readonly detector?: 'silero' | 'level';
   readonly startedWallMs: number;
   readonly streams: Readonly<Record<SpeechPriority, number>>;
   /** The share of the last minute, from 0 to 1, during which the recogniser was busy. */

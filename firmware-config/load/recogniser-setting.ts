@@ -9,6 +9,9 @@ export const MODEL_FILES = {
   whisper: ['encoder.onnx', 'decoder.onnx', 'tokens.txt'],
 } as const;
 
+/** Silero VAD, which is next to a model's files. Release 1.3 installed none. */
+export const DETECTOR_FILE = 'detector.onnx';
+
 export interface LocalSetting {
   readonly engine: 'local';
   readonly kind: keyof typeof MODEL_FILES;

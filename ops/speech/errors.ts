@@ -16,6 +16,13 @@ export const speechSetupErrors = defineErrors({
       '  for a site:   wardline speech pack speech.pack --recogniser {other}',
     retryable: true,
   },
+  SPEECH_NO_DETECTOR: {
+    message: 'cannot obtain the voice detector, {requirement}: {problem}',
+    action:
+      'Nothing was changed. Install python3-pip, and try again. Without Internet access, run\n' +
+      '"pip download --no-deps {requirement}" elsewhere, and put that file in the folder of the recogniser.',
+    retryable: true,
+  },
   SPEECH_MODEL_REFUSED: {
     message: 'the model "{model}" was refused: {problem}',
     action: 'Nothing was changed. docs/administrator/speech.md lists the supported models and their files.',

@@ -7,6 +7,7 @@ import { chmod, copyFile, mkdir, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import {
+  DETECTOR_FILE,
   MODEL_FILES,
   readSetting,
   writeSetting,
@@ -32,6 +33,7 @@ import {
   requireSpaceForCopy,
   verifyChecksums,
 } from './model-folder.js';
+import { obtainDetector } from './obtain-detector.js';
 
 export interface InstallOptions extends DownloadOptions {
   /** The setting to replace. The model goes into a folder next to it. */
@@ -77,14 +79,15 @@ async function prepareModel(model: string, folder: string, options: InstallOptio
   await requireSpaceForCopy(source, folder);
   await verifyChecksums(source, hubModel?.checksums ?? (await readChecksums(source)), print);
   const kind = await importModel(source, folder, print);
+  await obtainDetector(source, folder, print);
   await rm(downloads, { recursive: true });
-  const checksums = await publishModelFolder(folder, MODEL_FILES[kind]);
+  const checksums = await publishModelFolder(folder, [...MODEL_FILES[kind], DETECTOR_FILE]);
   return { engine: 'local', kind, name: basename(model), folder, checksums };
 }
 
 /**
  * @param model The name of a model on Hugging Face (`HUB_MODELS`), or a folder.
- * @throws SPEECH_BAD_ARGUMENT, SPEECH_DOWNLOAD_FAILED or SPEECH_MODEL_REFUSED
+ * @throws SPEECH_BAD_ARGUMENT, SPEECH_DOWNLOAD_FAILED, SPEECH_NO_DETECTOR or SPEECH_MODEL_REFUSED
  */
 export async function installModel(model: string, options: InstallOptions): Promise<LocalSetting> {
   const { settingFile } = options;
@@ -121,7 +124,7 @@ export async function installLabModel(
   const isNamed = HUB_MODELS.has(model);
   const settingFile = `${options.wardline}/artefacts/speech/${isNamed ? model : 'folder'}/engine.json`;
   const known = isNamed && existsSync(settingFile) ? await readSetting(settingFile) : undefined;
-  if (known?.engine === 'local' && existsSync(known.folder)) return known;
+  if (known?.engine === 'local' && existsSync(join(known.folder, DETECTOR_FILE))) return known;
   await mkdir(dirname(settingFile), { recursive: true });
   await chmod(dirname(dirname(settingFile)), 0o755);
   return installModel(model, { ...options, settingFile }).catch((error: unknown) => {

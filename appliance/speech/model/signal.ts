@@ -3,13 +3,6 @@
 export const TELEPHONE_RATE = 8000;
 export const RECOGNISER_RATE = 16_000;
 
-const FFT_SIZE = 256;
-const COSINES = Float32Array.from({ length: FFT_SIZE }, (_, n) => Math.cos((2 * Math.PI * n) / FFT_SIZE));
-const SINES = Float32Array.from({ length: FFT_SIZE }, (_, n) => Math.sin((2 * Math.PI * n) / FFT_SIZE));
-const BIT_REVERSED = Uint8Array.from({ length: FFT_SIZE }, (_, n) =>
-  parseInt(Array.from(n.toString(2).padStart(8, '0')).reverse().join(''), 2),
-);
-
 /** One half of a Hann-windowed sinc, sampled midway between the input samples. */
 const INTERPOLATION_TAPS = Float32Array.from({ length: 16 }, (_, index) => {
   const angle = Math.PI * (index + 0.5);
@@ -24,28 +17,6 @@ export function levelOf(samples: Float32Array): number {
     squares += sample * sample;
   }
   return 10 * Math.log10(Math.max(1e-10, squares / samples.length - (sum / samples.length) ** 2));
-}
-
-/** Returns the power in 128 bands of 31.25 Hz, for a frame of at most 256 samples at 8 kHz. */
-export function powerSpectrum(frame: Float32Array): Float32Array {
-  const [real, imaginary] = [new Float32Array(FFT_SIZE), new Float32Array(FFT_SIZE)];
-  for (const [n, sample] of frame.entries())
-    real[BIT_REVERSED[n] ?? 0] = sample * Math.sin((Math.PI * (n + 0.5)) / frame.length) ** 2;
-  for (let half = 1; half < FFT_SIZE; half *= 2) {
-    for (let pair = 0; pair < FFT_SIZE / 2; pair += 1) {
-      const low = 2 * pair - (pair % half);
-      const high = low + half;
-      const turn = ((pair % half) * FFT_SIZE) / (2 * half);
-      const [cosine, sine] = [COSINES[turn] ?? 0, SINES[turn] ?? 0];
-      const re = (real[high] ?? 0) * cosine + (imaginary[high] ?? 0) * sine;
-      const im = (imaginary[high] ?? 0) * cosine - (real[high] ?? 0) * sine;
-      real[high] = (real[low] ?? 0) - re;
-      imaginary[high] = (imaginary[low] ?? 0) - im;
-      real[low] = (real[low] ?? 0) + re;
-      imaginary[low] = (imaginary[low] ?? 0) + im;
-    }
-  }
-  return real.slice(0, FFT_SIZE / 2).map((re, band) => re ** 2 + (imaginary[band] ?? 0) ** 2);
 }
 
 /** Converts 8 kHz to 16 kHz. The upper band stays empty, because mirrored frequencies make recognition worse. */

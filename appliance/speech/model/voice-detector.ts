@@ -1,9 +1,5 @@
-/**
- * Voice-activity detection: cuts one party's audio into utterances. A frame is active if it is louder than the line's
- * noise, and an active frame counts as speech if its spectrum has changed. DTMF, call progress tones and sustained notes
- * do not change, so they never reach the recogniser, which would invent words for them. Pure.
- */
-import { levelOf, powerSpectrum, TELEPHONE_RATE } from './signal.js';
+/** Cuts one party's audio into utterances. A model says how likely each frame is speech, and this module finds the pauses. */
+import { levelOf, TELEPHONE_RATE } from './signal.js';
 
 export type VoiceEvent =
   /** @property agoMs How long before the end of the received audio the speech began. */
@@ -11,67 +7,58 @@ export type VoiceEvent =
   /** @property agoMs How long before the end of the received audio the speech ended. */
   | { readonly kind: 'ended'; readonly agoMs: number; readonly samples: Float32Array };
 
+/** Returns the probability that the next frame of one party is speech. It never rejects. */
+export type FrameJudge = (frame: Float32Array) => Promise<number>;
+
+export interface VoiceModel {
+  readonly name: 'silero' | 'level';
+  /** Speech has begun after this many active frames in a row. The onset of a DTMF tone gives fewer. */
+  readonly activeFramesMin: number;
+  /** Each party needs its own judge, which remembers the frames before. */
+  readonly createJudge: () => FrameJudge;
+}
+
 interface Frame {
   readonly samples: Float32Array;
-  readonly levelDb: number;
-  /** Set for an active frame. */
-  readonly spectrum: Float32Array | undefined;
+  readonly isActive: boolean;
 }
 
-const FRAME_MS = 20;
-const FRAME_SAMPLES = (TELEPHONE_RATE * FRAME_MS) / 1000;
+/** The only length that Silero takes at 8 kHz. */
+export const FRAME_SAMPLES = 256;
+const FRAME_MS = (1000 * FRAME_SAMPLES) / TELEPHONE_RATE;
+const framesOf = (ms: number): number => Math.round(ms / FRAME_MS);
 /** A pause of this length ends an utterance. */
 export const PAUSE_MS = 500;
-const PAUSE_FRAMES = PAUSE_MS / FRAME_MS;
 /** Kept before and after the active frames, because consonants are quiet. */
-const MARGIN_FRAMES = 10;
+const MARGIN_FRAMES = framesOf(250);
 /** Bounds the delay of a keyword when the caller never pauses. */
-const FRAMES_MAX = 7000 / FRAME_MS;
+const FRAMES_MAX = framesOf(7000);
 /** A longer utterance is cut at the quietest of this many last frames. */
-const CUT_FRAMES = 1500 / FRAME_MS;
-/** The noise level is that of the quietest of this many last frames. */
-const NOISE_FRAMES = 1500 / FRAME_MS;
-const ABOVE_NOISE_DB = 7;
-const LEVEL_RANGE_MIN_DB = 11;
-const DIGITAL_SILENCE_DB = -80;
-const LEVEL_MIN_DB = -55;
-/** Speech has begun after this many changed frames in a row. The edges of a tone or a note give fewer. */
-const CHANGED_FRAMES_MIN = 5;
-const SIMILARITY_MAX = 0.95;
-
-/** Returns the cosine similarity of the magnitudes of two power spectra. */
-function similarity(one: Float32Array, other: Float32Array): number {
-  let [product, onePower, otherPower] = [0, 0, 0];
-  for (const [band, power] of one.entries()) {
-    product += Math.sqrt(power * (other[band] ?? 0));
-    onePower += power;
-    otherPower += other[band] ?? 0;
-  }
-  return product / Math.sqrt(onePower * otherPower);
-}
-
-/** Whether the sound has one level, like line noise after digital silence. Its first and last frames may be half empty. */
-function isSteady(frames: readonly Frame[]): boolean {
-  const levels = frames.flatMap(({ levelDb }) => (levelDb < DIGITAL_SILENCE_DB ? [] : levelDb)).slice(1, -1);
-  return Math.max(...levels) - Math.min(...levels) < LEVEL_RANGE_MIN_DB;
-}
+const CUT_FRAMES = framesOf(1500);
+/** Silero's own thresholds, for the beginning of speech and for its continuation. */
+const [BEGINS_MIN, CONTINUES_MIN] = [0.5, 0.35];
 
 export class VoiceDetector {
+  readonly #judge: FrameJudge;
+  readonly #activeFramesMin: number;
   /** The current sound with its margin, or only a margin. */
   #frames: Frame[] = [];
-  #levels: number[] = [];
   #partial = new Float32Array(FRAME_SAMPLES);
   #partialLength = 0;
-  #changedFrames = 0;
   #isSpeaking = false;
 
-  /** @param samples Any number of samples at 8 kHz. */
-  push(samples: Float32Array): readonly VoiceEvent[] {
+  constructor(model: VoiceModel) {
+    this.#judge = model.createJudge();
+    this.#activeFramesMin = model.activeFramesMin;
+  }
+
+  /** @param samples Any number of samples at 8 kHz. The previous call must have returned. */
+  async push(samples: Float32Array): Promise<readonly VoiceEvent[]> {
     const events: VoiceEvent[] = [];
     for (const sample of samples) {
       this.#partial[this.#partialLength++] = sample;
       if (this.#partialLength < FRAME_SAMPLES) continue;
-      events.push(...this.#addFrame(this.#partial));
+      events.push(...this.#addFrame(this.#partial, await this.#judge(this.#partial)));
       this.#partial = new Float32Array(FRAME_SAMPLES);
       this.#partialLength = 0;
     }
@@ -83,30 +70,24 @@ export class VoiceDetector {
     return this.#end(this.#frames.length);
   }
 
-  #addFrame(samples: Float32Array): readonly VoiceEvent[] {
-    const levelDb = levelOf(samples);
-    this.#levels.push(levelDb);
-    if (this.#levels.length > NOISE_FRAMES) this.#levels.shift();
-    const isActive = levelDb > LEVEL_MIN_DB && levelDb > Math.min(...this.#levels) + ABOVE_NOISE_DB;
-    const spectrum = isActive ? powerSpectrum(samples) : undefined;
-    const earlier = this.#frames.at(-2)?.spectrum;
-    const hasChanged = spectrum && earlier && similarity(spectrum, earlier) < SIMILARITY_MAX;
-    this.#changedFrames = hasChanged === true ? this.#changedFrames + 1 : 0;
+  #addFrame(samples: Float32Array, probability: number): readonly VoiceEvent[] {
     const frames = this.#frames;
-    frames.push({ samples, levelDb, spectrum });
-    const lastActive = frames.findLastIndex((frame) => frame.spectrum !== undefined);
+    const threshold = frames.at(-1)?.isActive === true ? CONTINUES_MIN : BEGINS_MIN;
+    frames.push({ samples, isActive: probability >= threshold });
+    const lastActive = frames.findLastIndex(({ isActive }) => isActive);
     if (lastActive === -1) {
       this.#frames = frames.slice(-MARGIN_FRAMES);
       return [];
     }
-    if (frames.length - lastActive > PAUSE_FRAMES) return this.#end(lastActive + MARGIN_FRAMES);
+    if (frames.length - lastActive > framesOf(PAUSE_MS)) return this.#end(lastActive + MARGIN_FRAMES);
     if (frames.length >= FRAMES_MAX) {
-      const levels = frames.slice(-CUT_FRAMES).map((frame) => frame.levelDb);
+      const levels = frames.slice(-CUT_FRAMES).map((frame) => levelOf(frame.samples));
       return this.#end(frames.length - CUT_FRAMES + levels.indexOf(Math.min(...levels)));
     }
-    if (this.#isSpeaking || this.#changedFrames < CHANGED_FRAMES_MIN || isSteady(frames)) return [];
+    const activeInRow = frames.length - 1 - frames.findLastIndex(({ isActive }) => !isActive);
+    if (this.#isSpeaking || activeInRow < this.#activeFramesMin) return [];
     this.#isSpeaking = true;
-    const firstActive = frames.findIndex((frame) => frame.spectrum !== undefined);
+    const firstActive = frames.findIndex(({ isActive }) => isActive);
     return [{ kind: 'started', agoMs: (frames.length - firstActive) * FRAME_MS }];
   }
 
@@ -117,7 +98,7 @@ export class VoiceDetector {
     this.#isSpeaking = false;
     const samples = new Float32Array(frames.length * FRAME_SAMPLES);
     for (const [index, frame] of frames.entries()) samples.set(frame.samples, index * FRAME_SAMPLES);
-    const quietFrames = frames.length - 1 - frames.findLastIndex((frame) => frame.spectrum !== undefined);
+    const quietFrames = frames.length - 1 - frames.findLastIndex(({ isActive }) => isActive);
     return [{ kind: 'ended', agoMs: (quietFrames + this.#frames.length) * FRAME_MS, samples }];
   }
 }

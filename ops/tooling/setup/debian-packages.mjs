@@ -79,13 +79,17 @@ const FOR_IMAGE_TESTS = [
 /** @typedef {import('./runner.mjs').Run} Run */
 
 /**
- * @param {{ readonly name?: string, readonly isTest: boolean, readonly usesPostgresql?: boolean }} command
+ * @param {{ readonly name?: string, readonly isTest: boolean, readonly usesPostgresql?: boolean,
+ *   readonly args?: readonly string[] }} command
  * @returns {readonly string[]}
  */
 export function wantedPackages(command) {
   if (command.usesPostgresql === true)
     return [...wantedPackages({ ...command, usesPostgresql: false }), 'postgresql'];
-  if (command.name === 'image') return [...ALWAYS, ...FOR_IMAGES];
+  // pip downloads the voice detector of a speech model.
+  if (command.args?.some((word) => /^(?:--speech|speech$|voice$)/.test(word)) === true)
+    return [...new Set([...wantedPackages({ ...command, args: [] }), 'python3-pip'])];
+  if (command.name === 'image') return [...ALWAYS, ...FOR_IMAGES, 'python3-pip'];
   if (command.name === 'test:long')
     return [...new Set([...ALWAYS, ...FOR_TESTS, ...FOR_IMAGES, ...FOR_IMAGE_TESTS])];
   return command.isTest ? [...ALWAYS, ...FOR_TESTS] : ALWAYS;

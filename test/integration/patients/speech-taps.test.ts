@@ -2,6 +2,7 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { LEVEL_MODEL } from '#appliance/speech/engines/voice-models.js';
 import { EchoFilter } from '#appliance/speech/model/clean-text.js';
 import { SpeechService } from '#appliance/speech/speech-service.js';
 import { openLog } from '#cluster/base/log.js';
@@ -36,6 +37,7 @@ async function openScene(t: TestContext): Promise<Scene> {
     model: 'test',
     open: () => Promise.resolve({ concurrency: 1, recognise: () => Promise.resolve('你好') }),
     prove: () => Promise.resolve(),
+    voiceModel: LEVEL_MODEL,
     echoes: new EchoFilter(() => undefined),
     clock,
     log: openLog({ name: 'speech', level: 'silent' }),

@@ -1,13 +1,16 @@
 /** Speech clips and the model for the tests and the benchmark that need a real recogniser. */
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { loadSilero } from '#appliance/speech/engines/voice-models.js';
+import type { VoiceModel } from '#appliance/speech/model/voice-detector.js';
 import { decodeALaw, encodeMuLaw } from '#cluster/base/tone.js';
 import { HEAD_BYTES } from '#cluster/rules/speech/a-law-wav.js';
 import { Voice } from '#cluster/rules/speech/voice.js';
-import type { RecogniserSetting } from '#firmware-config/load/recogniser-setting.js';
+import { DETECTOR_FILE, type RecogniserSetting } from '#firmware-config/load/recogniser-setting.js';
 import { readChinese } from '#ops/prompts/dictionary.js';
 import { DEFAULT_MODEL } from '#ops/speech/download-model.js';
 import { installLabModel } from '#ops/speech/install-recogniser.js';
+import { obtainDetector } from '#ops/speech/obtain-detector.js';
 import { clock } from '../box/test-box.js';
 import { BUILT_IN_PROMPTS } from '../panel/open-prompt-store.js';
 import { projectRoot } from '../project-files.js';
@@ -46,4 +49,16 @@ export function obtainModel(
 ): Promise<RecogniserSetting> {
   const options = { wardline: resolve(projectRoot), hub: process.env['HF_ENDPOINT'], print, clock };
   return installLabModel(model ?? DEFAULT_MODEL, options);
+}
+
+let voiceModel: Promise<VoiceModel> | undefined;
+
+/** Returns the voice detector of the speech pack. The first run downloads it. */
+export function obtainVoiceModel(): Promise<VoiceModel> {
+  const folder = resolve(projectRoot, 'artefacts/speech/detector');
+  mkdirSync(folder, { recursive: true });
+  voiceModel ??= obtainDetector(folder, folder, () => undefined).then(() =>
+    loadSilero(join(folder, DETECTOR_FILE)),
+  );
+  return voiceModel;
 }

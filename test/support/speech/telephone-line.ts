@@ -13,6 +13,7 @@ import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { readings } from '../readings.js';
 import { CLINICS } from './clinics.js';
+import { obtainVoiceModel } from './clips.js';
 
 /** A large hospital has hundreds of doctors, whose names compete with what the caller says. */
 const OTHER_DOCTORS = Array.from('王李张刘陈杨黄赵吴周徐孙马朱胡郭何林罗高').flatMap((surname) =>
@@ -28,14 +29,18 @@ export const HOTWORDS = orderHotwords(
   listVocabulary([...CLINICS, ...OTHER_DOCTORS]),
 );
 
-const SIGNAL_TO_NOISE_DB = 20;
 const echoes = new EchoFilter(readings);
 
 /** Limits headerless A-law (`al`) or mu-law (`ul`) to the telephone band, and adds a pause at each end and white noise. */
-export function overTelephone(audio: Uint8Array, format: 'al' | 'ul', rng: Rng): Float32Array {
+export function overTelephone(
+  audio: Uint8Array,
+  format: 'al' | 'ul',
+  rng: Rng,
+  signalToNoiseDb = 20,
+): Float32Array {
   const args = `-R -V1 -t ${format} -r 8000 -c 1 - -t f32 - gain -3 sinc 300-3400 pad 1 1`.split(' ');
   const samples = new Float32Array(new Uint8Array(execFileSync('sox', args, { input: audio })).buffer);
-  const noiseDb = levelOf(samples.subarray(TELEPHONE_RATE, -TELEPHONE_RATE)) - SIGNAL_TO_NOISE_DB;
+  const noiseDb = levelOf(samples.subarray(TELEPHONE_RATE, -TELEPHONE_RATE)) - signalToNoiseDb;
   const noiseRange = Math.sqrt(12) * 10 ** (noiseDb / 20);
   return samples.map(
     (one) =>
@@ -49,9 +54,9 @@ export async function hear(
   samples: Float32Array,
   hotwords: readonly string[] = HOTWORDS,
 ): Promise<readonly string[]> {
-  const detector = new VoiceDetector();
+  const detector = new VoiceDetector(await obtainVoiceModel());
   const texts = [];
-  for (const event of [...detector.push(samples), ...detector.flush()])
+  for (const event of [...(await detector.push(samples)), ...detector.flush()])
     if (event.kind === 'ended')
       texts.push(echoes.remove(await recogniser.recognise(upsample(event.samples), hotwords)));
   return texts;

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { zipSync } from 'fflate';
 import { FakeClock } from '#cluster/base/clock.js';
 import type { OperatingError } from '#cluster/base/errors.js';
 import { parseStartArguments } from '#ops/tooling/lab/command/start-arguments.js';
@@ -50,6 +51,7 @@ spec('installing a speech model', (it) => {
     const folder = `${wardline}/artefacts/speech/whisper-small`;
     const installed = { engine: 'local', name: 'whisper-small', folder };
     mkdirSync(folder, { recursive: true });
+    writeFileSync(`${folder}/detector.onnx`, '');
     writeFileSync(`${folder}/engine.json`, JSON.stringify(installed));
     const lines: string[] = [];
     const print = (line: string): void => void lines.push(line);
@@ -85,6 +87,16 @@ spec('installing a speech model', (it) => {
       await refusalOf(t, 'sensevoice', await startHub(t, 200)),
       /SHA-256 of tokens.txt is \w+ instead of/,
     );
+  });
+
+  it('refuses a voice detector that is not the known one, and says how to get that', async (t) => {
+    const folder = makeFolder(t);
+    for (const name of ['model.int8.onnx', 'tokens.txt']) writeFileSync(`${folder}/${name}`, 'model');
+    writeFileSync(
+      `${folder}/silero_vad-6.3.whl`,
+      zipSync({ 'silero_vad/data/silero_vad.onnx': Buffer.from('other') }),
+    );
+    assert.match(await refusalOf(t, folder), /voice detector.*damaged[^]*pip download --no-deps silero-vad/);
   });
 
   it('refuses an unknown name, and a folder that is incomplete, damaged or of another model', async (t) => {

@@ -1,16 +1,17 @@
 /** The speech process from RTP packets to events, with a recogniser that the test controls, and its FunASR adapter. */
 import { openFunAsr } from '#appliance/speech/engines/funasr.js';
+import { LEVEL_MODEL } from '#appliance/speech/engines/voice-models.js';
 import { EchoFilter, removeRepetitions } from '#appliance/speech/model/clean-text.js';
 import { SpeechService } from '#appliance/speech/speech-service.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import { encodeMuLaw } from '#cluster/base/tone.js';
 import { SPEECH_PRIORITIES, type SpeechPriority } from '#cluster/contracts/speech.js';
-import { holdMusic } from '#ops/tooling/prompts/melody.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { FakeFunAsr, type FunAsrRequest } from '#test/support/speech/fake-funasr.js';
 import { babble, dtmfTones, silence, sound } from '#test/support/speech/sounds.js';
 
+/** The detector works on whole frames. */
+const FRAME_MS = 32;
 const HEADER = Buffer.from([0x80, ...Array<number>(11).fill(0)]);
 const UTTERANCE = Buffer.concat([silence(100), babble(500), silence(600)]);
 const HOMOPHONES: Readonly<Record<string, string>> = { 急: 'ji2', 极: 'ji2', 症: 'zheng4', 证: 'zheng4' };
@@ -38,6 +39,7 @@ class Scene {
           new Promise((resolve, reject) => this.jobs.push({ ms: length / 16, hotwords, resolve, reject })),
       }),
     prove: () => (this.isProven ? Promise.resolve() : Promise.reject(new Error('connection refused'))),
+    voiceModel: LEVEL_MODEL,
     echoes,
     clock: this.clock,
     log: openLog({ name: 'speech', destination: { write: (line: string) => this.logged.push(line) } }),
@@ -64,10 +66,11 @@ class Scene {
     );
   }
 
-  send(priority: SpeechPriority, audio: Uint8Array, firstPort = 1): void {
+  async send(priority: SpeechPriority, audio: Uint8Array, firstPort = 1): Promise<void> {
     const port = firstPort + SPEECH_PRIORITIES.indexOf(priority);
     for (let at = 0; at < audio.length; at += 160)
       this.service.streams.receive(Buffer.concat([HEADER, audio.subarray(at, at + 160)]), 'lo', port);
+    await this.clock.advance(0);
   }
 
   async read() {
@@ -90,7 +93,7 @@ spec('the speech service', (it) => {
     const scene = await Scene.open();
     const { cursor } = await scene.service.handlers.listen({});
     const waiting = scene.service.handlers.listen({ after: cursor });
-    scene.send('caller', UTTERANCE);
+    await scene.send('caller', UTTERANCE);
     assert.is((await waiting).events[0]?.kind, 'started');
     await scene.finish(0, ' 我胸痛 ');
     const { events, lines } = await scene.read();
@@ -104,69 +107,68 @@ spec('the speech service', (it) => {
     await scene.service.handlers.sync({ streams: [], hotwords: ['骨科'] });
     await scene.service.handlers.sync({ streams: [] });
     scene.attach();
-    scene.send('agent', UTTERANCE);
-    scene.send('waiting', UTTERANCE);
+    await scene.send('agent', UTTERANCE);
+    await scene.send('waiting', UTTERANCE);
     assert.equal(
       scene.jobs.map(({ hotwords }) => hotwords),
       [[], ['骨科']],
     );
   });
 
-  it('gives the recogniser nothing for silence, tones, music, noise or unknown packets', async (t) => {
+  it('gives the recogniser nothing for silence, tones, steady noise or unknown packets, even without Silero', async (t) => {
     const scene = await Scene.open();
     const ringback = sound(1000, (seconds) => 0.3 * Math.sin(2 * Math.PI * 450 * seconds));
     const noise = sound(2000, () => t.rng.integer(-1000, 1000) / 50_000);
-    const music = Uint8Array.from(holdMusic().subarray(0, 32_000), encodeMuLaw);
-    for (const audio of [dtmfTones('1590'), ringback, music, noise])
-      scene.send('waiting', Buffer.concat([silence(110), audio, silence(610)]));
-    scene.send('waiting', UTTERANCE, 100);
+    for (const audio of [dtmfTones('1590'), ringback, noise])
+      await scene.send('waiting', Buffer.concat([silence(110), audio, silence(610)]));
+    await scene.send('waiting', UTTERANCE, 100);
     scene.service.streams.receive(Buffer.from('garbage'), 'lo', 1);
     assert.equal([scene.jobs, (await scene.read()).events], [[], []]);
   });
 
   it('continues an utterance on a new tap, and ends it when the packets stop', async () => {
     const scene = await Scene.open();
-    scene.send('waiting', Buffer.concat([silence(100), babble(500)]));
+    await scene.send('waiting', Buffer.concat([silence(100), babble(500)]));
     scene.service.streams.replace([]);
     scene.attach(50);
-    scene.send('waiting', babble(500), 50);
+    await scene.send('waiting', babble(500), 50);
     assert.is(scene.jobs.length, 0);
     await scene.clock.advance(500);
     assert.equal(
       scene.jobs.map(({ ms }) => ms),
-      [1100],
+      [Math.floor(1100 / FRAME_MS) * FRAME_MS],
     );
   });
 
   it('cuts speech without a pause, and loses none of it', async () => {
     const scene = await Scene.open();
-    scene.send('waiting', Buffer.concat([silence(100), babble(8000)]));
+    await scene.send('waiting', Buffer.concat([silence(100), babble(8000)]));
     assert.is(scene.jobs.length, 1);
     await scene.clock.advance(500);
     assert.is(
       scene.jobs.reduce((sum, { ms }) => sum + ms, 0),
-      8100,
+      Math.floor(8100 / FRAME_MS) * FRAME_MS,
     );
   });
 
   it('serves waiting callers first under overload, and counts what it skips', async () => {
     const scene = await Scene.open();
     for (const priority of ['agent', 'agent', 'caller', 'waiting', 'waiting'] as const)
-      scene.send(priority, UTTERANCE);
+      await scene.send(priority, UTTERANCE);
     assert.is(scene.jobs.length, 2, 'a waiting caller does not wait for the running transcript');
     for (const job of [1, 0, 2]) await scene.finish(job, String(job));
     await scene.clock.advance(11_000);
     await scene.finish(3, '3');
     const { lines, status } = await scene.read();
     assert.equal(lines, ['waiting:1', 'agent:0', 'waiting:2', 'caller:3', 'agent:overload']);
-    assert.equal(status.counts.agent, { recognised: 1, skipped: 1, skippedAudioMs: 840, failed: 0 });
+    assert.equal(status.counts.agent, { recognised: 1, skipped: 1, skippedAudioMs: 896, failed: 0 });
     assert.is(Math.round(60 * status.load), 11);
   });
 
   it('reports a recogniser that fails, until it works again', async () => {
     const scene = await Scene.open();
     scene.isProven = false;
-    scene.send('waiting', UTTERANCE);
+    await scene.send('waiting', UTTERANCE);
     scene.jobs[0]?.reject(new Error('closed'));
     const { lines, status } = await scene.read();
     assert.equal([lines, status.state, status.problem], [['waiting:failed'], 'failed', 'connection refused']);
@@ -177,7 +179,7 @@ spec('the speech service', (it) => {
 
   it('counts as hung when a recognition never ends', async () => {
     const scene = await Scene.open();
-    scene.send('waiting', UTTERANCE);
+    await scene.send('waiting', UTTERANCE);
     assert.not.ok(scene.service.isHung);
     await scene.clock.advance(61_000);
     assert.ok(scene.service.isHung);
