@@ -62,6 +62,13 @@ export interface ScheduledTest extends ControlTest {
   readonly dueWallMs: number;
 }
 
+/** What the node's triage finds in a sentence. */
+export interface SpeechMeaning {
+  /** The configured phrases in it that are not denied, each once. */
+  readonly keywords: readonly string[];
+  readonly verdict: 'emergency' | 'unsure' | 'routine';
+}
+
 export interface SpeechTestResult {
   readonly heard: string;
   /** Whether the call was queued as an emergency, without a question. */
@@ -191,6 +198,8 @@ export const CALL_CONTROL_CONTRACT = {
   testEmergencyKey: method({ number: shortText }).returns<readonly KeyTestResult[]>(),
   /** Says A-law audio, in base64, in such a call to the main number. This node's recogniser hears it. */
   testSpeech: method({ audio: text() }).returns<SpeechTestResult>(),
+  /** Applies the phrases and the triage that are in force to a text. It affects no call. */
+  testMeaning: method({ text: string }).returns<SpeechMeaning>(),
   testCalls: method({}).returns<{ readonly isOn: boolean; readonly tests: readonly ScheduledTest[] }>(),
   /** Places a test call and returns when it has ended. */
   runTestCall: method({ number: shortText, trunk: shortText }).returns<ScheduledTest>(),

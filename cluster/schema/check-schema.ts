@@ -3,6 +3,7 @@ import type { TSchema } from 'typebox';
 import { Value } from 'typebox/value';
 import type { Problem } from '../schema/problems.js';
 import { configHints } from './hints.js';
+import { editDistance } from '../base/edit-distance.js';
 import { requestHints } from '../base/request-hints.js';
 import { fillHint } from '../base/text-table.js';
 
@@ -39,25 +40,11 @@ function fixFor(schema: TSchema, schemaPath: string): string {
   return typeof description === 'string' ? description : configHints.seeInstallationGuide.en;
 }
 
-/** Levenshtein distance between two words, for "did you mean" suggestions. */
-function distance(from: string, to: string): number {
-  let row = Array.from({ length: to.length + 1 }, (_, index) => index);
-  for (let i = 1; i <= from.length; i += 1) {
-    const next = [i];
-    for (let j = 1; j <= to.length; j += 1) {
-      const swap = (row[j - 1] ?? 0) + (from[i - 1] === to[j - 1] ? 0 : 1);
-      next.push(Math.min(swap, (row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1));
-    }
-    row = next;
-  }
-  return row[to.length] ?? 0;
-}
-
 function unknownKey(schema: TSchema, schemaPath: string, key: string): string {
   const parent = at(schema, [...schemaPath.split('/').slice(1), 'properties']);
   const known = Object.keys(typeof parent === 'object' && parent !== null ? parent : {});
-  const nearest = known.toSorted((a, b) => distance(key, a) - distance(key, b))[0];
-  return nearest !== undefined && distance(key, nearest) <= 3
+  const nearest = known.toSorted((a, b) => editDistance(key, a) - editDistance(key, b))[0];
+  return nearest !== undefined && editDistance(key, nearest) <= 3
     ? fillHint(configHints.misspeltKey, { key: nearest })
     : fillHint(requestHints.unknownKey, { keys: known.join(', ') });
 }

@@ -4,9 +4,11 @@
  */
 import process from 'node:process';
 import { openRecogniser } from '#appliance/speech/engines/open-recogniser.js';
+import { openVoiceModel } from '#appliance/speech/engines/voice-models.js';
 import { EchoFilter } from '#appliance/speech/model/clean-text.js';
 import { TELEPHONE_RATE, upsample } from '#appliance/speech/model/signal.js';
 import { VoiceDetector } from '#appliance/speech/model/voice-detector.js';
+import { editDistance } from '#cluster/base/edit-distance.js';
 import { decodeMuLaw } from '#cluster/base/tone.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { classify } from '#cluster/rules/triage/model/classify.js';
@@ -19,6 +21,7 @@ import { obtainModel, readClips, type Clip } from '#test/support/speech/clips.js
 import { LEADING_PAUSE_MS, withPauses } from '#test/support/speech/sounds.js';
 import { SpeechSite } from '#test/support/speech/speech-site.js';
 import { HOTWORDS } from '#test/support/speech/telephone-line.js';
+import { lettersOf } from '#web-admin/features/patients/speech/model/score-clips.js';
 import { BenchUsageError, parseBenchArguments } from './bench-arguments.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
@@ -61,22 +64,8 @@ interface Result extends Clip {
 }
 
 const isEmergency = (text: string): boolean => triage({ rules: DEMO_RULES, readings }, text).isEmergency;
-const lettersOf = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}]/gu) ?? [];
 const shareOf = <T>(all: readonly T[], fits: (one: T) => boolean): number =>
   all.filter(fits).length / all.length;
-
-function editDistance(expected: readonly string[], heard: readonly string[]): number {
-  let row = Array.from({ length: heard.length + 1 }, (_, at) => at);
-  for (const [index, one] of expected.entries()) {
-    const above = row;
-    row = [index + 1];
-    for (const [at, other] of heard.entries())
-      row.push(
-        Math.min((above[at] ?? 0) + Number(one !== other), (above[at + 1] ?? 0) + 1, (row[at] ?? 0) + 1),
-      );
-  }
-  return row.at(-1) ?? 0;
-}
 
 /** The keyword of a clip is the shortest medical clip's text within it, or else the demo's phrase within it. */
 function keywordOf({ text }: Clip, medical: readonly Clip[]): string {
@@ -95,16 +84,17 @@ async function recogniseAll(
   { add, log, signal }: BenchContext,
 ): Promise<readonly Result[]> {
   const recogniser = await openRecogniser(setting, clock);
+  const voiceModel = await openVoiceModel(setting);
   const echoes = new EchoFilter(readings);
   const results: Result[] = [];
   const before = process.cpuUsage();
   for (const clip of clips) {
     signal.throwIfAborted();
     const samples = Float32Array.from(withPauses(clip.audio), (byte) => decodeMuLaw(byte) / 32_768);
-    const detector = new VoiceDetector();
+    const detector = new VoiceDetector(voiceModel);
     let [heard, speechEndMs] = ['', LEADING_PAUSE_MS];
     for (let at = 160; at <= samples.length; at += 160)
-      for (const event of detector.push(samples.subarray(at - 160, at))) {
+      for (const event of await detector.push(samples.subarray(at - 160, at))) {
         if (event.kind !== 'ended') continue;
         heard += echoes.remove(await recogniser.recognise(upsample(event.samples), HOTWORDS));
         speechEndMs = (1000 * at) / TELEPHONE_RATE - event.agoMs;

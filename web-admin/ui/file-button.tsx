@@ -5,11 +5,19 @@ interface FileButtonProps extends ButtonProps {
   readonly label: ReactNode;
   /** File extensions or media types, separated by commas. */
   readonly accept?: string;
+  /** `onFile` is then called for each file. */
+  readonly isMultiple?: boolean;
   readonly onFile: (file: File) => unknown;
 }
 
 /** Lets the user choose a file. It uploads nothing itself. */
-export function FileButton({ label, accept = '', onFile, ...button }: FileButtonProps): ReactNode {
+export function FileButton({
+  label,
+  accept = '',
+  isMultiple = false,
+  onFile,
+  ...button
+}: FileButtonProps): ReactNode {
   const choose = (file: File): false => {
     onFile(file);
     return false;
@@ -17,6 +25,7 @@ export function FileButton({ label, accept = '', onFile, ...button }: FileButton
   return (
     <Upload
       accept={accept}
+      multiple={isMultiple}
       {...(button.disabled === true && { disabled: true })}
       showUploadList={false}
       beforeUpload={choose}

@@ -62,7 +62,7 @@ export interface AdminControl {
   >;
   readonly speech: Pick<CallSpeech, 'report'>;
   readonly tests: Pick<TestCalls, 'list' | 'run' | 'runToSite'>;
-  readonly triggers: Pick<Triggers, 'dismissAlert' | 'submitText' | 'trigger' | 'undo'>;
+  readonly triggers: Pick<Triggers, 'dismissAlert' | 'submitText' | 'triage' | 'trigger' | 'undo'>;
   readonly transcripts: Pick<Transcripts, 'countLines' | 'read'>;
   readonly trunks: Pick<TrunkMonitor, 'list' | 'listReported'>;
 }

@@ -437,6 +437,11 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     },
     testCalls: () => ({ isOn: telephony.testCallsEverySeconds > 0, tests: control.tests.list() }),
     testSpeech: ({ audio }) => control.keyTest.say(audio),
+    testMeaning: ({ text }) => {
+      const { hits, verdict } = control.triggers.triage(text);
+      const phrases = hits.filter(({ isNegated }) => !isNegated).map(({ phrase }) => phrase);
+      return { keywords: [...new Set(phrases)], verdict };
+    },
     testEmergencyKey: ({ number }) => control.keyTest.run(number),
     selfTest: async () => ({ fault: await parts.selfTest.findFault() }),
     runTestCall: (params) => control.tests.run(params.number, params.trunk),

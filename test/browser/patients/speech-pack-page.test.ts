@@ -1,4 +1,5 @@
 /** Uploading, installing, trying and declining a speech pack on the Speech page. */
+import { aLawWav } from '#cluster/rules/speech/a-law-wav.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
@@ -30,7 +31,9 @@ spec('the speech pack in the panel', { deadlineMs: 120_000 }, (it) => {
     await panel.clock.advance(1);
     const press = (name: string | RegExp) => page.getByRole('button', { name }).click();
     const upload = (buffer: Buffer) =>
-      page.locator('input[type=file]:enabled').setInputFiles({ name: 'speech.pack', mimeType: '', buffer });
+      page
+        .locator('input[accept=".pack"]:enabled')
+        .setInputFiles({ name: 'speech.pack', mimeType: '', buffer });
 
     await pages.goTo('speech');
     await page.getByText('单独配置的识别引擎').waitFor();
@@ -53,8 +56,21 @@ spec('the speech pack in the panel', { deadlineMs: 120_000 }, (it) => {
     await page.getByText('A · 已安装').waitFor();
     await press('开始测试');
     await page.getByText('识别为“孩子今天胸痛”，用时 900 毫秒，已按急救来电排队').waitFor();
+    panel.answers.set('testMeaning', { keywords: ['胸痛'], verdict: 'emergency' });
+    const clip = (name: string, seconds: number) => ({
+      name,
+      mimeType: 'audio/wav',
+      buffer: aLawWav(Buffer.alloc(8000 * seconds, Uint8Array.of(0xaa, 0xaa, 0xaa, 0x2a, 0x2a, 0x2a))),
+    });
+    await page
+      .locator('input[multiple]')
+      .setInputFiles([clip('孩子今天胸痛.wav', 2), clip('0412.wav', 4), clip('long.wav', 13)]);
+    await page.getByText('long.wav 超过 12 秒').waitFor();
+    await page.getByLabel('实际内容: 0412.wav').fill('孩子昨天胸痛');
+    await press('开始评测');
+    await page.getByRole('row', { name: /2 \/ 2 8% 2 \/ 2，误报 0 .* 0.30 秒/ }).waitFor();
     assert.equal(await findViolations(page), []);
-    await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/speech-pack.png` });
+    await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/speech-pack.png`, fullPage: true });
     await press('不使用语音识别');
     await press(/确\s?定/);
     await page.getByText('本站点已确认不使用语音识别').waitFor();

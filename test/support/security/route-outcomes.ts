@@ -104,6 +104,7 @@ export const NOT_CARRIED_OUT: Readonly<Record<string, readonly ContractKey[]>> =
     'POST /api/speech/pack',
     'POST /api/speech/pack/upload/finish',
     'POST /api/speech/test',
+    'POST /api/speech/test/clip',
     'POST /api/upgrade',
     'PUT /api/upgrade/package',
     'POST /api/upgrade/package/finish',

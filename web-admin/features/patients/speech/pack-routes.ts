@@ -3,19 +3,22 @@ import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { flag, frozen, strict, text } from '#appliance/business/base/schemas.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
-import { requestErrors } from '#cluster/base/request-errors.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { PACKAGE_CHUNK_LENGTH_MAX } from '#cluster/contracts/upgrade.js';
+import { WAV_RATE } from '#cluster/rules/speech/a-law-wav.js';
 import { speechSetupErrors } from '#ops/speech/errors.js';
 import { bytesOf, describePack, PACK_BYTES_MAX, type Pack } from '#ops/speech/pack-file.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
 import { routeWith } from '#web-admin/http/route.js';
+import { sendCallCommand } from '../../telephony/calls/routes.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
 import { SPEECH_VIEWERS } from './model/roles.js';
+import { CLIP_TEXT_LENGTH_MAX, lettersOf, scoreClip } from './model/score-clips.js';
 import { readSpeechChoice, type PackKeeper } from './pack-keeper.js';
-import { SpeechPackView, SpeechTestView, type PackProgress } from './schemas.js';
-import { speakForTest } from './test-audio.js';
+import { ClipTestView, SpeechPackView, SpeechTestView, type PackProgress } from './schemas.js';
+import { readClip, speakForTest } from './test-audio.js';
 
 const id = Type.String({ pattern: '^[0-9a-f]{64}$', description: requestHints.listedValue.en });
 const offset = Type.Integer({
@@ -23,6 +26,9 @@ const offset = Type.Integer({
   maximum: PACK_BYTES_MAX,
   description: requestHints.chunkOffset.en,
 });
+
+/** Twelve seconds of 16-bit audio in base64, with room for the file's header. */
+const CLIP_LENGTH_MAX = 270_000;
 
 const viewOf = (pack: Pack) => ({ id: pack.id, models: pack.models, bytes: bytesOf(pack.files) });
 const listFullNodes = ({ live }: Parts) => live.siteSnapshot().nodes.filter(({ role }) => role === 'full');
@@ -58,6 +64,18 @@ async function refuseUpload({ speechPacks }: Parts, error: unknown): Promise<nev
   await speechPacks.removeUpload();
   if (isOperatingError(error)) throw error;
   throw speechSetupErrors.SPEECH_PACK_REFUSED({ problem: describeErrorChain(error) });
+}
+
+async function testClip(parts: Parts, nodeId: string, aLaw: Buffer, said: string) {
+  const { heard, ms } = await sendCallCommand(parts, nodeId, 'testSpeech', {
+    audio: aLaw.toString('base64'),
+  });
+  const understand = async (sentence: string) => ({
+    text: sentence,
+    ...(await sendCallCommand(parts, nodeId, 'testMeaning', { text: sentence })),
+  });
+  const score = scoreClip(await understand(said), await understand(heard));
+  return { heard, ms, audioMs: (1000 * aLaw.length) / WAV_RATE, score };
 }
 
 const route = routeWith<Parts, { readonly keeper: PackKeeper }>();
@@ -124,16 +142,36 @@ export const packRoutes = {
     access: OPERATOR_ROLES,
     body: Type.Object({ text: text(20, hints.testSentence.en) }, strict),
     response: Type.Array(SpeechTestView),
-    async handle({ parts, prompts, commands, peers, settings, body }) {
+    async handle({ parts, prompts, body }) {
       const audio = await speakForTest(prompts, body.text);
-      const ask = (nodeId: string) =>
-        nodeId === settings.node
-          ? commands.ask('calls', 'testSpeech', { audio })
-          : peers.command(nodeId, 'calls', 'testSpeech', { audio });
+      const ask = (nodeId: string) => sendCallCommand(parts, nodeId, 'testSpeech', { audio });
       return Promise.all(
         listFullNodes(parts).map(async ({ nodeId, speech }) => ({
           nodeId,
           result: speech === 'ready' ? await ask(nodeId).catch(() => null) : null,
+        })),
+      );
+    },
+  }),
+  'POST /api/speech/test/clip': route({
+    summary: "Compare what each node hears in a clip with the clip's text; stores neither; audited",
+    access: OPERATOR_ROLES,
+    bodyBytesMax: 2 * CLIP_LENGTH_MAX,
+    body: Type.Object(
+      { wav: text(CLIP_LENGTH_MAX, hints.clip.en), text: text(CLIP_TEXT_LENGTH_MAX, hints.clipText.en) },
+      strict,
+    ),
+    response: Type.Array(ClipTestView),
+    async handle({ parts, live, body, audit }) {
+      if (lettersOf(body.text).length === 0) throw badField('text', 'it has no words', hints.clipText.en);
+      const aLaw = readClip(body.wav);
+      audit('speechClipTested');
+      return Promise.all(
+        listFullNodes(parts).map(async ({ nodeId, speech }) => ({
+          nodeId,
+          model: live.findControlStatus(nodeId)?.speech?.status?.model ?? null,
+          result:
+            speech === 'ready' ? await testClip(parts, nodeId, aLaw, body.text).catch(() => null) : null,
         })),
       );
     },

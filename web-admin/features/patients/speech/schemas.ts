@@ -28,6 +28,7 @@ export const SpeechNodeView = Type.Object({
     Type.Object({
       engine: Type.Enum(['local', 'funasr']),
       model: Type.String(),
+      lacksDetector: Type.Boolean({ description: 'The model was installed without a voice detector.' }),
       startedWallMs: Type.Number(),
       load: count('The share of the last minute, from 0 to 1, during which it was busy.'),
       backlog: count('Utterances that wait for it.'),
@@ -97,3 +98,26 @@ export const SpeechTestView = Type.Object({
   result: nullable(Type.Object({ heard: Type.String(), isEmergency: Type.Boolean(), ms: Type.Number() })),
 });
 export type SpeechTestView = Frozen<Static<typeof SpeechTestView>>;
+
+export const ClipTestView = Type.Object({
+  nodeId: Type.String(),
+  model: nullable(Type.String({ description: "The node's model, or the URL of its FunASR server." })),
+  result: nullable(
+    Type.Object({
+      heard: Type.String(),
+      ms: count('The time that the recognition took.'),
+      audioMs: count('The length of the clip.'),
+      score: Type.Object({
+        characters: count('In the given text, without punctuation.'),
+        characterErrors: count('Characters that were added, left out or replaced.'),
+        keywords: count('Configured phrases in the given text.'),
+        keywordsFound: Type.Number(),
+        falseKeywords: count('Configured phrases that were heard but not said.'),
+        emergencies: count('1 if the given text is an emergency.'),
+        emergenciesFound: count('1 if that was escalated, or the caller would be asked about it.'),
+        falseEmergencies: count('1 if a routine text was heard as an emergency.'),
+      }),
+    }),
+  ),
+});
+export type ClipTestView = Frozen<Static<typeof ClipTestView>>;

@@ -14,7 +14,8 @@ function describeRecogniser(status: SpeechStatus): SpeechNodeView['recogniser'] 
     const { recognised, skipped, failed } = counts[priority];
     return { priority, streams: streams[priority], recognised, skipped, failed };
   });
-  return { engine, model, startedWallMs, load, backlog, rssBytes, priorities };
+  const lacksDetector = engine === 'local' && status.detector === 'level';
+  return { engine, model, lacksDetector, startedWallMs, load, backlog, rssBytes, priorities };
 }
 
 function countLost(status: SpeechStatus | undefined, priority: SpeechPriority): number {

@@ -54,6 +54,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'runTestCall',
     'testCalls',
     'testSpeech',
+    'testMeaning',
     'selfTest',
     'drStatus',
     'routing',

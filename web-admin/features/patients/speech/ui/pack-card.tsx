@@ -14,6 +14,7 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { uploadInChunks } from '#web-admin/ui/upload.ts';
 import { TEST_SENTENCE } from '../model/test-sentence.ts';
 import type { PackProgress, SpeechPackView, SpeechTestView } from '../schemas.ts';
+import { ClipTrial } from './clip-trial.tsx';
 
 /** Each node places a call, plays the sentence and waits for the recogniser. */
 const TEST_TIMEOUT_MS = 60_000;
@@ -182,31 +183,34 @@ export function PackCards({ canHear }: { readonly canHear: boolean }): ReactNode
   const isOperator = hasRole(useSite().account, ...OPERATOR_ROLES);
   const query = useApi('GET /api/speech/pack', { refetchInterval: REFRESH_MS });
   return (
-    <div className="speech-cards">
-      <Card size="small" title={t('speechPack.title')}>
-        <QueryResult query={query}>
-          {(view) => (
-            <Flex vertical gap="small">
-              {view.isDeclined && <Alert type="warning" showIcon title={t('speechPack.declined')} />}
-              {view.pack === null ? (
-                <div className="hint">{t(canHear ? 'speechPack.otherRecogniser' : 'speechPack.none')}</div>
-              ) : (
-                <Models {...view.pack} />
-              )}
-              {view.isUnsigned && <Alert type="info" showIcon title={t('speechPack.unsigned')} />}
-              {view.nodes.map(({ nodeId, progress }) => (
-                <Step
-                  key={nodeId}
-                  label={t('common.nodeTitle', { node: nodeId.toUpperCase() })}
-                  progress={progress}
-                />
-              ))}
-              {isOperator && <Actions view={view} reload={query.refetch} />}
-            </Flex>
-          )}
-        </QueryResult>
-      </Card>
-      {isOperator && canHear && <TryCard />}
-    </div>
+    <>
+      <div className="speech-cards">
+        <Card size="small" title={t('speechPack.title')}>
+          <QueryResult query={query}>
+            {(view) => (
+              <Flex vertical gap="small">
+                {view.isDeclined && <Alert type="warning" showIcon title={t('speechPack.declined')} />}
+                {view.pack === null ? (
+                  <div className="hint">{t(canHear ? 'speechPack.otherRecogniser' : 'speechPack.none')}</div>
+                ) : (
+                  <Models {...view.pack} />
+                )}
+                {view.isUnsigned && <Alert type="info" showIcon title={t('speechPack.unsigned')} />}
+                {view.nodes.map(({ nodeId, progress }) => (
+                  <Step
+                    key={nodeId}
+                    label={t('common.nodeTitle', { node: nodeId.toUpperCase() })}
+                    progress={progress}
+                  />
+                ))}
+                {isOperator && <Actions view={view} reload={query.refetch} />}
+              </Flex>
+            )}
+          </QueryResult>
+        </Card>
+        {isOperator && canHear && <TryCard />}
+      </div>
+      {isOperator && canHear && <ClipTrial />}
+    </>
   );
 }

@@ -24,6 +24,7 @@ const DOTS = { ready: 'good', loading: 'warn', failed: 'bad', off: 'unknown', un
 function RecogniserDetails({
   engine,
   model,
+  lacksDetector,
   startedWallMs,
   load,
   backlog,
@@ -34,6 +35,7 @@ function RecogniserDetails({
   return (
     <>
       <div>{t(`speech.engine.${engine}`, { model })}</div>
+      {lacksDetector && <Alert type="warning" showIcon title={t('speech.noDetector')} />}
       <div className="hint">
         {t('speech.usage', { load: Math.round(100 * load), backlog, memory: bytesText(rssBytes) })}
       </div>

@@ -59,7 +59,7 @@ function toWav(samples: Float32Array, gain: number): Uint8Array {
  * Converts an audio file to a WAV file in telephone format.
  * @throws SoundError if it is unreadable, too long or silent.
  */
-export async function toTelephoneSound(file: Blob): Promise<Uint8Array> {
+export async function toTelephoneSound(file: Blob, secondsMax = SECONDS_MAX): Promise<Uint8Array> {
   let sound: AudioBuffer;
   try {
     // Decoding resamples to the context's sample rate.
@@ -67,7 +67,7 @@ export async function toTelephoneSound(file: Blob): Promise<Uint8Array> {
   } catch {
     throw new SoundError('unreadable');
   }
-  if (sound.duration > SECONDS_MAX) throw new SoundError('tooLong');
+  if (sound.duration > secondsMax) throw new SoundError('tooLong');
   const samples = mix(sound);
   const peak = samples.reduce((most, value) => Math.max(most, Math.abs(value)), 0);
   if (peak < SILENT_PEAK) throw new SoundError('silent');
