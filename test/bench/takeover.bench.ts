@@ -36,7 +36,11 @@ export const metrics: Metrics = {
   },
   lostRinging: {
     unit: 'calls',
-    help: 'ringing calls for which no seat rings within 1.5 s of the takeover',
+    help: 'ringing calls for which no seat rings again within 1.5 s of the failure',
+  },
+  ringAgainMs: {
+    unit: 'ms',
+    help: 'time from the failure until a seat rings again for a call that was ringing; its max is the slowest',
   },
   ownedCalls: { unit: 'calls', help: 'calls on the failed node, in all states' },
   queueTau: {
@@ -213,19 +217,15 @@ class TakeoverBench {
     add('dyingMs', failedMs - orderedMs);
     await this.#waitUntilKnown(all);
     add('knownAfterMs', (await this.#ward.nowMs()) - orderedMs);
-    await clock.sleep(RING_MS_MAX);
-    const rung = await this.#ward.seats();
-    await clock.sleep(HEARD_MS);
+    await clock.sleep(RING_MS_MAX + HEARD_MS);
     const gap = await this.#snapshot();
     await this.#ward.resetAudio();
     await clock.sleep(RING_MS_MAX);
-    // A call that had not been offered to a seat yet cannot count as a lost ringing call.
-    const rang = (number: string): boolean => before.seats.get(number)?.progress === 'ringing';
     const held = scene.held.map((one) => (hasMusic(before.patients.get(one)) ? one : ''));
     const missing = held.filter((one) => one === '').length;
     if (missing > 0) this.#context.log(`${String(missing)} were not on hold yet when the node failed`);
-    const expected = { ...scene, held, ringing: scene.ringing.map((one) => (rang(one) ? one : '')) };
-    this.#judge(expected, await this.#snapshot(), rung, queue, await this.#ward.queue('b'));
+    this.#judge({ ...scene, held }, await this.#snapshot(), queue, await this.#ward.queue('b'));
+    await this.#judgeRinging(scene, before, orderedMs, failedMs);
     this.#judgeMedia(scene, before, gap);
     this.#judgeSrtp(scene, before, gap);
     this.#judgeInvites(await asked, failedMs, usualMs);
@@ -283,13 +283,7 @@ class TakeoverBench {
     });
   }
 
-  #judge(
-    scene: Scene,
-    after: CallSnapshot,
-    rung: ReadonlyMap<string, CallReport>,
-    queue: readonly Waiting[],
-    queueAfter: readonly Waiting[],
-  ): void {
+  #judge(scene: Scene, after: CallSnapshot, queue: readonly Waiting[], queueAfter: readonly Waiting[]): void {
     const { add } = this.#context;
     const count = (metric: string, numbers: readonly string[], isKept: (number: string) => boolean): void => {
       const lost = ownedBy('a', numbers).filter((number) => number !== '' && !isKept(number));
@@ -300,7 +294,6 @@ class TakeoverBench {
       isUpWith(after.patients.get(one), SEAT_HZ) && isUpWith(after.seats.get(one), CARRIER_HZ);
     count('lostEstablished', scene.talking, isHeard);
     count('lostHeld', scene.held, (one) => hasMusic(after.patients.get(one)));
-    count('lostRinging', scene.ringing, (one) => rung.get(one)?.progress === 'ringing');
     const positions = new Map(queueAfter.map((entry) => [entry.callId, entry.arrivedWallMs]));
     const ours = queue.filter(({ mediaNode }) => mediaNode === 'a');
     add(
@@ -313,6 +306,30 @@ class TakeoverBench {
       ownedBy('a', some),
     );
     add('ownedCalls', owned.length);
+  }
+
+  /** Only a new INVITE counts. The failed node's may still ring, but answering it would connect no call. */
+  async #judgeRinging(
+    scene: Scene,
+    before: CallSnapshot,
+    orderedMs: number,
+    failedMs: number,
+  ): Promise<void> {
+    const { add, log } = this.#context;
+    const [rings, nowMs] = [await this.#ward.ringsSince(orderedMs), await this.#ward.nowMs()];
+    const delaysMs = ownedBy('a', scene.ringing).flatMap((number) => {
+      // A call that had not been offered to a seat yet cannot count as a lost ringing call.
+      if (before.seats.get(number)?.progress !== 'ringing') return [];
+      const ring = rings.find(({ caller }) => caller === number);
+      const delayMs = (ring?.times.ringing ?? nowMs) - failedMs;
+      if (delayMs > RING_MS_MAX) {
+        const seat = ring === undefined ? 'no seat' : this.#ward.describe(ring.agent);
+        log(`lostRinging: ${number} rang ${seat} after ${delayMs.toFixed(0)} ms`);
+      }
+      return delayMs;
+    });
+    for (const delayMs of delaysMs) add('ringAgainMs', delayMs);
+    add('lostRinging', delaysMs.filter((delayMs) => delayMs > RING_MS_MAX).length);
   }
 
   /**

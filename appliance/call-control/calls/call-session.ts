@@ -257,7 +257,7 @@ export class CallSession {
   resume({ state, effects }: CallTransition): void {
     this.#player.skipGreeting();
     this.#bridge.markAdopted();
-    this.#options.media.adopt(state.mediaCallId);
+    this.#options.media.adopt(state.mediaCallId, Object.keys(this.#state.ringing).length > 0);
     this.#state = state;
     this.#options.services.onState(state);
     try {

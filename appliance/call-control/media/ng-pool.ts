@@ -15,27 +15,39 @@ const CONNECTIONS = 4;
 const PING_INTERVAL_MS = 250;
 /** A healthy rtpengine answers a ping in a millisecond. */
 const PING_TIMEOUT_MS = 300;
+/** The seats are held for at most this long during a takeover (call-recovery.ts). */
+const RINGS_AGAIN_MS = 5000;
 
 /**
  * Command priorities, lowest first. A tap goes before the set-up of other calls, because what is said until it starts is
- * never recorded. `check` is highest because a queued ping would make a healthy rtpengine look hung.
+ * never recorded. A call that must ring again after a takeover needs two or three commands, and would otherwise wait for
+ * hundreds that rekey other calls. `check` is highest because a queued ping would make a healthy rtpengine look hung.
  */
-const RANKS = ['ordinary', 'tap', 'silentCall', 'emergency', 'check'] as const;
+const RANKS = ['ordinary', 'tap', 'silentCall', 'ringsAgain', 'emergency', 'check'] as const;
 export type Rank = (typeof RANKS)[number];
 
 export type Command = Parameters<NgConnection['send']>[0];
+
+type Connection = Pick<NgConnection, 'close' | 'isOpen' | 'open' | 'send'>;
+
+export interface NgPoolOptions extends NgConnectionOptions {
+  /** Replaces the connections in a simulation. */
+  readonly connect?: ((options: NgConnectionOptions) => Connection) | undefined;
+}
 
 function noAnswer(command: Command): Error {
   return mediaErrors.MEDIA_TIMEOUT({ command, deadlineMs: DEADLINE_MS });
 }
 
 export class NgPool {
-  readonly #connections: readonly NgConnection[];
-  readonly #pool: PriorityPool<NgConnection>;
+  readonly #connections: readonly Connection[];
+  readonly #pool: PriorityPool<Connection>;
   /** Monotonic start time of each pending command, oldest first. */
   readonly #pendingCommands = new Set<{ readonly atMs: number }>();
   /** Callbacks that fail the pending commands. */
   readonly #aborts = new Set<() => void>();
+  /** The media calls whose commands have at least the rank `ringsAgain`. */
+  readonly #ringingAgain = new Set<unknown>();
   #slowestMs = 0;
   readonly #options: NgConnectionOptions;
   #isHung = false;
@@ -44,7 +56,8 @@ export class NgPool {
   #isOpen = false;
   #isClosed = false;
 
-  constructor(options: NgConnectionOptions) {
+  constructor(options: NgPoolOptions) {
+    const { connect = (one: NgConnectionOptions) => new NgConnection(one) } = options;
     this.#options = options;
     const onReachable = (): void => {
       const isOpen = this.#connections.some((one) => one.isOpen);
@@ -52,10 +65,7 @@ export class NgPool {
       this.#isOpen = isOpen;
       options.onReachable(isOpen);
     };
-    this.#connections = Array.from(
-      { length: CONNECTIONS },
-      () => new NgConnection({ ...options, onReachable }),
-    );
+    this.#connections = Array.from({ length: CONNECTIONS }, () => connect({ ...options, onReachable }));
     this.#pool = new PriorityPool(this.#connections);
   }
 
@@ -75,6 +85,20 @@ export class NgPool {
   close(): void {
     this.#isClosed = true;
     for (const one of this.#connections) one.close();
+  }
+
+  /** Puts all commands of a call first for a while. Its offer waits for its own earlier ones, such as the music. */
+  hurry(mediaCallId: string): void {
+    this.#ringingAgain.add(mediaCallId);
+    this.#options.clock.schedule(RINGS_AGAIN_MS, () => {
+      this.#ringingAgain.delete(mediaCallId);
+    });
+  }
+
+  /** Returns the rank that a command with these options gets. */
+  rankOf(options: object, rank: Rank = 'ordinary'): Rank {
+    const isHurried = 'call-id' in options && this.#ringingAgain.has(options['call-id']);
+    return isHurried && RANKS.indexOf(rank) < RANKS.indexOf('ringsAgain') ? 'ringsAgain' : rank;
   }
 
   /**
@@ -117,7 +141,8 @@ export class NgPool {
     const { clock } = this.#options;
     const pending = { atMs: clock.monotonicMs() };
     this.#pendingCommands.add(pending);
-    const connection = await this.#pool.acquire(RANKS.indexOf(rank), (one) => one.isOpen);
+    const priority = RANKS.indexOf(this.rankOf(options, rank));
+    const connection = await this.#pool.acquire(priority, (one) => one.isOpen);
     try {
       // rtpengine was declared hung while this command was queued, and its call has continued without it.
       if (!isWanted()) throw noAnswer(command);

@@ -23,7 +23,7 @@ import type { RtpEndpoint, TapPort } from '../ports/tap-port.js';
 import { mediaErrors } from './errors.js';
 import { openDtmfListener, type DtmfEvent, type DtmfListener } from './dtmf-listener.js';
 import type { NgAnswer } from './ng-connection.js';
-import { NgPool, type Rank } from './ng-pool.js';
+import { NgPool, type NgPoolOptions, type Rank } from './ng-pool.js';
 import { isVersion12, readLocalPorts, readSource, readStatistics } from './read-statistics.js';
 import { completeAnswer } from './sdp/answers.js';
 import {
@@ -43,7 +43,7 @@ import { RtpengineTaps } from './rtpengine-taps.js';
 import { ToneListener } from './tone-listener.js';
 import { readSessions, type RelaySessions } from './model/relay-sessions.js';
 
-export interface RtpengineMediaOptions {
+export interface RtpengineMediaOptions extends Pick<NgPoolOptions, 'connect'> {
   readonly url: string;
   /** Name of the rtpengine interface on the loopback address. */
   readonly loopback: string;
@@ -148,9 +148,10 @@ export class RtpengineMedia implements MediaPort {
 
   constructor(options: RtpengineMediaOptions) {
     this.#options = options;
-    const { url, clock, log, onEvent } = options;
+    const { url, connect, clock, log, onEvent } = options;
     this.#ng = new NgPool({
       url,
+      connect,
       clock,
       log,
       onReachable: (isReachable) => {
@@ -212,7 +213,8 @@ export class RtpengineMedia implements MediaPort {
     return this.#ng.readSlownessMs();
   }
 
-  adopt(mediaCallId: string): void {
+  adopt(mediaCallId: string, wasRinging = false): void {
+    if (wasRinging) this.#ng.hurry(mediaCallId);
     this.#open.add(mediaCallId);
     this.#tones.adopt(mediaCallId);
   }
@@ -607,7 +609,9 @@ export class RtpengineMedia implements MediaPort {
     const endpoint = findEndpoint(message.sdp);
     const isPinned = endpoint === undefined || this.#options.isPinned(endpoint.address);
     const pinnedFlags =
-      (this.#isVersion12 ?? (await this.#hasVersion12(rank))) ? PINNED_FLAGS_12 : PINNED_FLAGS;
+      (this.#isVersion12 ?? (await this.#hasVersion12(this.#ng.rankOf(message, rank))))
+        ? PINNED_FLAGS_12
+        : PINNED_FLAGS;
     const flags = [...(isPinned ? pinnedFlags : LEARNING_FLAGS), ...(message.flags ?? [])];
     return this.#ng.send(command, { ...message, flags }, rank);
   }

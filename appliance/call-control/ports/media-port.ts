@@ -118,8 +118,11 @@ export interface MediaPort {
    * reader.
    */
   readSlownessMs(): number;
-  /** Takes ownership of a media call that another process opened. */
-  adopt(mediaCallId: string): void;
+  /**
+   * Takes ownership of a media call that another process opened.
+   * @param wasRinging Its commands then go first for some seconds, so that it soon rings again.
+   */
+  adopt(mediaCallId: string, wasRinging?: boolean): void;
   /** Unblocks the legs' media. A replica of the call may still have a block from its last media change. */
   unblock(legs: readonly MediaLeg[]): Promise<void>;
   /**

@@ -111,9 +111,10 @@ export const SECTIONS: readonly Section[] = [
       },
       {
         source: 'takeover',
-        metric: 'lostRinging',
-        what: 'Ringing calls that do not ring again within 1.5 s',
-        atMost: { max: 0 },
+        metric: 'ringAgainMs',
+        what: 'Time until a ringing call rings again',
+        unit: 'ms',
+        atMost: { max: 1500 },
       },
       {
         source: 'takeover',

@@ -276,6 +276,13 @@ export class Ward {
     return new Map(calls.map((call) => [call.caller, call]));
   }
 
+  /** Returns the calls for which a phone has begun to ring since a time of `nowMs`, earliest first. */
+  async ringsSince(sinceMs: number): Promise<readonly CallReport[]> {
+    const rangMs = ({ isIncoming, times }: CallReport): number => (isIncoming ? (times.ringing ?? 0) : 0);
+    const calls = await this.#phones.allCalls();
+    return calls.filter((call) => rangMs(call) > sinceMs).sort((one, other) => rangMs(one) - rangMs(other));
+  }
+
   async resetAudio(): Promise<void> {
     for (const farm of [this.#trunk, this.#phones])
       for (const { id, progress } of await farm.allCalls())

@@ -48,6 +48,8 @@ export interface CallProcessOptions {
   readonly closeOrphans: (livesOn: ReadonlySet<string>) => readonly string[];
   /** Wraps call recovery as the takeover sees it, so that a test can disable a continuity rule. */
   readonly disguise?: (recovery: CallRecovery) => CallRecovery;
+  /** Wraps the model of rtpengine, which otherwise needs 1 ms for a command. */
+  readonly wrapMedia?: ((media: MediaPort, clock: ProcessClock) => MediaPort) | undefined;
 }
 
 /** A model of rtpengine: the parties of each media session. It has no DTMF and no codec negotiation. */
@@ -125,6 +127,7 @@ export class CallProcess {
   constructor(options: CallProcessOptions) {
     this.#options = options;
     const { node, partner, configs, link, clock, rng, liveRecords, observer } = options;
+    const media = mediaOf(options, this.#media);
     this.control = composeCallControl({
       ...noIvr,
       node,
@@ -132,7 +135,7 @@ export class CallProcess {
       serviceAddresses: options.serviceAddresses,
       ...configs,
       dispatch: dispatchOf(configs),
-      media: mediaOf(options, this.#media),
+      media: options.wrapMedia?.(media, clock) ?? media,
       signalling: options.signalling,
       prompts: new PromptResolver('/prompts', () => ['zh']),
       recorder: noopRecorder,

@@ -8,7 +8,7 @@ import { FakeClock } from '#cluster/base/clock.js';
 import type { Rng } from '#cluster/base/rng.js';
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import type { Holding } from '#appliance/call-control/replication/address-ownership.js';
-import { CallProcess, type RelayModel } from './call-process.js';
+import { CallProcess, type CallProcessOptions, type RelayModel } from './call-process.js';
 import { LinkModel } from './link-model.js';
 import { LiveStateModel } from './live-state-model.js';
 import { ProcessClock } from './process-clock.js';
@@ -48,7 +48,7 @@ export interface PairObserver {
   onJoined(one: string, other: string, hears: (homeNodeId: string) => boolean): void;
 }
 
-export interface PairModelOptions {
+export interface PairModelOptions extends Pick<CallProcessOptions, 'wrapMedia'> {
   readonly rng: Rng;
   readonly configs: CallConfigs;
   /** Finds the person at the called URI. */
@@ -324,6 +324,7 @@ export class PairModel {
       },
       observer: this.#observe(id),
       relay: this.#relay,
+      wrapMedia: this.#options.wrapMedia,
       onJoined: (one, other) => {
         observer.onJoined(one, other, (homeNodeId) => this.#runs(id) && this.#hasAddress(homeNodeId, id));
       },

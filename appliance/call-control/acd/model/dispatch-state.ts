@@ -44,6 +44,11 @@ const EXTERNAL_RETRY_MS = 5000;
  * end.
  */
 const TRANSIENT_SKIP_MS = 1000;
+/**
+ * The same for an ordinary call just after a takeover, which must ring again within 1.5 s of the failure. An emergency waits
+ * longer, so that the external number rings meanwhile (queue-deadlines.ts).
+ */
+const TAKEOVER_SKIP_MS = 200;
 
 export function openDispatch(node: string, settings: DispatchSettings): DispatchState {
   const nothing = { entries: {}, seats: {}, handling: {}, asked: {} };
@@ -228,13 +233,13 @@ function refuse(
 ): void {
   draft.noteOutcome(seatId, why === 'unrung' ? 'unrung' : 'refused');
   const isTransient = why === 'forNow' || why === 'takeover';
-  draft.skipSeat(draft.withoutSeat(entry, seatId), seatId, isTransient ? TRANSIENT_SKIP_MS : undefined);
+  const skipMs = why === 'takeover' && entry.emergency === undefined ? TAKEOVER_SKIP_MS : TRANSIENT_SKIP_MS;
+  draft.skipSeat(draft.withoutSeat(entry, seatId), seatId, isTransient ? skipMs : undefined);
   if (why !== 'takeover') return;
   // The phone recovers within milliseconds, and a later caller would then get it ahead of this one.
   const order = draft.inOrder();
   for (const other of order.slice(order.findIndex(({ callId }) => callId === entry.callId) + 1))
-    if (draft.isOurs(other) && other.emergency === undefined)
-      draft.skipSeat(other, seatId, TRANSIENT_SKIP_MS);
+    if (draft.isOurs(other) && other.emergency === undefined) draft.skipSeat(other, seatId, skipMs);
 }
 
 /**
