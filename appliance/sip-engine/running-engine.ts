@@ -17,6 +17,7 @@ import { ControlServer } from './control/control-server.js';
 import { adminMethods, type ContinuityStatus } from './engine/admin-methods.js';
 import type { EngineSettings } from './engine/engine-context.js';
 import { LineGateway } from './engine/line-gateway.js';
+import { LineRelay } from './engine/line-relay.js';
 import { LocalIdentities } from './engine/local-identity.js';
 import type { DigestGate } from './engine/uas/digest-gate.js';
 import { openRequestGate } from './engine/uas/open-request-gate.js';
@@ -128,6 +129,7 @@ export class RunningEngine {
   readonly #monitor: MessageMonitor;
   readonly #identities: LocalIdentities;
   readonly #lines: LineGateway;
+  readonly #lineRelay: LineRelay;
   readonly #gate: AddressGate;
   readonly #digest: DigestGate | undefined;
   readonly #peers: RuntimePeers;
@@ -196,7 +198,8 @@ export class RunningEngine {
     this.#parts = parts;
     this.#transport = transport;
     this.#identities = identities;
-    this.#lines = new LineGateway(identities, transport);
+    this.#lineRelay = new LineRelay({ continuity, clock, rng, log });
+    this.#lines = new LineGateway(identities, transport, this.#lineRelay);
     this.#gate = gate;
     this.#trace = new RecentMessages(clock, (address) => transport.isKnown(address));
     const metrics = this.#makeMetrics();
@@ -241,6 +244,7 @@ export class RunningEngine {
       resolver: uriTargets(new DnsResolver({ clock, rng, dns: nodeDns() })),
       preferredFrom: (protocol) => identities.findAddress(protocol, (address) => gate.isOwned(address)),
       ...(continuity === undefined ? {} : { continuity }),
+      lineRelay: this.#lineRelay,
       heldMs: config.continuity?.heldMs ?? 0,
       tryingHeldMs: config.continuity?.tryingHeldMs ?? 0,
       gatekeeper: requests.gatekeeper,
@@ -310,6 +314,7 @@ export class RunningEngine {
     // Close the engine first. If applications disconnected before it, their ringing calls would be cancelled and
     // rejected.
     this.engine.close();
+    this.#lineRelay.close();
     await Promise.all([
       this.#transport.close(),
       this.#control.close(),

@@ -2,8 +2,9 @@
  * Kamailio as a strict IMS carrier on its own subnet, with no route to the LAN. The cases share one site and run in order.
  * The calls of the first ones stay connected through every failure.
  */
-import { LINE_CARRIER } from '#ops/tooling/lab/box-plan.js';
+import { LAB_LINE, LINE_CARRIER } from '#ops/tooling/lab/box-plan.js';
 import { inNamespace, run } from '#ops/tooling/lab/shell.js';
+import { CARRIER_HZ, type Party } from '#test/support/box/call-lab.js';
 import { LINE_ADDRESS, LineSite, type Call } from '#test/support/box/line-site.js';
 import { clock, partnerOf, RELAXED_TIMERS, SITE_NODES } from '#test/support/box/test-box.js';
 import { StrictCarrier, strictTrunk } from '#test/support/interop/strict-carrier.js';
@@ -12,6 +13,7 @@ import { waitFor } from '#test/support/wait.js';
 
 const PATIENTS_PORT = 5080;
 const EMERGENCY_NUMBER = '+861065129120';
+const GATEWAY_HZ = 850;
 
 let site: LineSite;
 let carrier: StrictCarrier;
@@ -36,6 +38,43 @@ async function expectService(): Promise<void> {
   for (const extension of spare) await site.hangUp(...(await site.callOut(extension)));
 }
 
+/** Runs `work` while a service hangs on these nodes, and waits until it has resumed. */
+async function whileFrozen<T>(service: string, nodes: readonly string[], work: () => Promise<T>): Promise<T> {
+  const thawed = Promise.all(nodes.map((node) => site.box.freezeService(node, service, 10_000)));
+  for (const node of nodes)
+    await waitFor(`${service} is frozen on ${node}`, async () =>
+      (await site.box.inspect(node)).services.some(({ isFrozen }) => isFrozen),
+    );
+  const result = await work();
+  await thawed;
+  return result;
+}
+
+/** The backup trunk is a gateway on the LAN. It is the first external target that needs no password. */
+async function openGateway(server: string): Promise<void> {
+  const policy = { kind: 'return', prefix: '+861065129', others: { kind: 'answer', afterMs: 0 } } as const;
+  await site.lab.openCarrier({
+    agent: 'gateway',
+    port: 5070,
+    hz: GATEWAY_HZ,
+    policy,
+    server: { address: server, port: 5060 },
+  });
+}
+
+/** Calls the emergency number from the line, and expects the LAN's gateway to answer. */
+async function callThroughGateway(): Promise<Call> {
+  const mobile = site.nextMobile();
+  const id = await site.patients.call('patients', EMERGENCY_NUMBER, mobile);
+  const [farm, agent, answered] = await site.untilAnswered(site.lab.trunk, mobile);
+  const call: Call = [
+    [site.patients, 'patients', id, CARRIER_HZ],
+    [farm, agent, answered, GATEWAY_HZ],
+  ];
+  await site.lab.waitForTwoWayAudio(...call);
+  return call;
+}
+
 spec('a strict carrier on a dedicated line', { deadlineMs: 90_000 }, (it, before) => {
   const toForward: Call[] = [];
 
@@ -47,7 +86,10 @@ spec('a strict carrier on a dedicated line', { deadlineMs: 90_000 }, (it, before
       address,
       patientsPort: PATIENTS_PORT,
     });
-    await site.connect({ ...strictTrunk(address), id: 'main' }, PATIENTS_PORT, { address, port: 5060 });
+    await site.connect({ ...strictTrunk(address), id: 'main', drWay: 'overflow' }, PATIENTS_PORT, {
+      address,
+      port: 5060,
+    });
   });
 
   for (const node of SITE_NODES)
@@ -132,13 +174,63 @@ spec('a strict carrier on a dedicated line', { deadlineMs: 90_000 }, (it, before
   });
 
   it('gives an emergency call to the partner while call control hangs', async () => {
-    const thawed = site.box.freezeService('a', 'calls', 8000);
-    await waitFor('call control is frozen', async () =>
-      (await site.box.inspect('a')).services.some(({ isFrozen }) => isFrozen),
+    await whileFrozen('calls', ['a'], async () => {
+      const call = await site.callIn(EMERGENCY_NUMBER);
+      assert.is((await site.box.requestCallControl('b', 'status')).calls, 1);
+      // Otherwise the patient would be called back, and keep a seat busy in the later cases.
+      await site.lab.confirmConversations(['b']);
+      await site.hangUp(...call);
+    });
+  });
+
+  it('forwards an emergency to the LAN with audio while call control hangs on both nodes, and keeps it through a crash and a power cut', async () => {
+    await openGateway('10.77.0.11');
+    const [kept, [patient, gateway]] = await whileFrozen('calls', SITE_NODES, () =>
+      Promise.all([callThroughGateway(), callThroughGateway()]),
     );
-    const call = await site.callIn(EMERGENCY_NUMBER);
-    assert.is((await site.box.requestCallControl('b', 'status')).calls, 1);
-    await site.hangUp(...call);
-    await thawed;
+    await site.hangUp(gateway, patient);
+    await site.box.killService('a', 'sip-engine');
+    await site.untilRedundant();
+    await site.lab.waitForTwoWayAudio(...kept);
+    await site.box.kill('a');
+    await site.lab.waitForTwoWayAudio(...kept);
+    await site.box.powerOn('a');
+    await site.untilRedundant();
+    await site.lab.waitForTwoWayAudio(...kept);
+    await site.hangUp(...kept);
+  });
+
+  it("forwards a phone's emergency from the second node to the line with audio", async () => {
+    const own = {
+      kind: 'static',
+      host: LINE_CARRIER,
+      port: 5090,
+      line: LAB_LINE,
+    } as const;
+    const limits = { callerId: '+861065129000', callsMax: 30, drWay: 'manual', backupFor: 'main' } as const;
+    const policy = { kind: 'answer', afterMs: 0 } as const;
+    const server = { address: LINE_ADDRESS, port: 5060 };
+    await site.patients.open({
+      agent: 'rescue',
+      address: LINE_CARRIER,
+      port: 5090,
+      hz: CARRIER_HZ,
+      server,
+      policy,
+    });
+    await site.saveTrunk({ id: 'rescue', allowedSources: [LINE_CARRIER], ...own, ...limits });
+    await site.lab.trunk.command({ do: 'policy', agent: 'gateway', policy: { kind: 'refuse', status: 503 } });
+    const extension = await site.staff('b', { hz: GATEWAY_HZ });
+    await whileFrozen('calls', SITE_NODES, async () => {
+      const phone: Party = [
+        site.lab.phones,
+        extension,
+        await site.lab.phones.call(extension, '120'),
+        GATEWAY_HZ,
+      ];
+      const rescue = await site.untilAnswered(site.patients, '120');
+      await site.lab.waitForTwoWayAudio(phone, rescue);
+      await site.hangUp(rescue, phone);
+    });
   });
 });

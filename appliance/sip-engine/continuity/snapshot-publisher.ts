@@ -2,14 +2,16 @@
  * Writes snapshots for the partner whenever state changes (continuity rules 12 to 14). Without a continuity port,
  * nothing is written and nothing waits.
  *
- * Key prefixes: `d/` for dialogs, `t/` for INVITE transactions, `b/` for bindings. Each record is stored under the
- * service address it belongs to.
+ * Key prefixes: `d/` for dialogs, `t/` for INVITE transactions, `b/` for bindings, and `m/` for the ports of
+ * line-relay.ts, which writes its own. Each record is stored under the service address it belongs to.
  */
 import type { Dialog } from '../dialog/dialog.js';
 import { writeDialogSnapshot, type UnacknowledgedSuccess } from '../dialog/dialog-snapshot.js';
 import type { SipFlow } from '../transport/sip-flow.js';
 import type { TransactionRecord } from '../transaction/transaction-record.js';
 import type { ContinuityPort } from './continuity-port.js';
+
+export const RELAY_KEY_PREFIX = 'm/';
 
 /** A pending INVITE or its final response, plus the engine state that the transaction layer does not hold. */
 export interface InviteSnapshot {

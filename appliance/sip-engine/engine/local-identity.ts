@@ -73,7 +73,10 @@ export class LocalIdentities {
   }
 
   /** Returns the address that the peer sees, if the flow runs over a dedicated line. */
-  findLineAddress({ protocol, remoteAddress }: SipFlow): string | undefined {
+  findLineAddress({
+    protocol,
+    remoteAddress,
+  }: Pick<SipFlow, 'protocol' | 'remoteAddress'>): string | undefined {
     if (protocol !== 'udp') return undefined;
     return this.#lines.find(({ networks }) => networks.has(remoteAddress))?.publicAddress;
   }

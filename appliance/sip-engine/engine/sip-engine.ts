@@ -53,7 +53,7 @@ import { rejectStateless, responseFlow } from './uas/reject-stateless.js';
 import { ServerAnswers } from './uas/server-answers.js';
 import type { Gatekeeper } from './uas/new-requests.js';
 import { ServerRequests } from './uas/server-requests.js';
-import { Takeover, type TakeoverReport } from './takeover/takeover.js';
+import { Takeover, type TakeoverOptions, type TakeoverReport } from './takeover/takeover.js';
 
 export interface SipEngineOptions {
   readonly clock: Clock;
@@ -71,6 +71,7 @@ export interface SipEngineOptions {
   readonly resolver: OutboundRoutesOptions['resolver'];
   readonly preferredFrom: OutboundRoutesOptions['preferredFrom'];
   readonly continuity?: ContinuityPort;
+  readonly lineRelay?: TakeoverOptions['lineRelay'];
   readonly heldMs: number;
   readonly tryingHeldMs: number;
   /**
@@ -146,6 +147,7 @@ export class SipEngine {
       servers: this.#servers,
       clients: this.#clients,
       continuity,
+      lineRelay: options.lineRelay,
     });
     this.#dialogs = new DialogCommands({
       context: this.#context,

@@ -6,7 +6,7 @@ import { isIP, isIPv6 } from 'node:net';
 const BUFFER_BYTES = 4 * 1024 * 1024;
 
 /** Accepts only IP addresses. Node's default lookup would send a name from the network to the DNS server. */
-const takeLiterally: NonNullable<SocketOptions['lookup']> = (host, _options, callback) => {
+export const takeLiterally: NonNullable<SocketOptions['lookup']> = (host, _options, callback) => {
   const family = isIP(host);
   callback(family === 0 ? new Error(`${host} is not an IP address`) : null, host, family);
 };

@@ -1,6 +1,7 @@
 /** A lab site whose main trunk an administrator moves to the carrier's own cable. Seats and patients answer at once. */
 import type { TrunkInput } from '#cluster/schema/devices.js';
 import type { HostPort } from '#ops/softphone/sip-wire.js';
+import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
 import { LAB_LINE, LINE_CARRIER } from '#ops/tooling/lab/box-plan.js';
 import type { Box } from '#ops/tooling/lab/box.js';
 import { UaFarm } from '#ops/tooling/lab/ua-farm.js';
@@ -52,7 +53,7 @@ export class LineSite {
   }
 
   /** Opens the patients' user agent on `port`, and enters the trunk with its line in the panel. */
-  async connect({ id, ...trunk }: TrunkInput, port: number, server: HostPort): Promise<void> {
+  async connect(trunk: TrunkInput, port: number, server: HostPort): Promise<void> {
     const policy = { kind: 'answer', afterMs: 0 } as const;
     await this.patients.open({
       agent: 'patients',
@@ -62,14 +63,27 @@ export class LineSite {
       server,
       policy,
     });
+    await this.saveTrunk({ ...trunk, line: LAB_LINE });
+    await this.untilRedundant();
+  }
+
+  /** Adds a trunk in the panel, or replaces the one with its ID, with a second person's approval. */
+  async saveTrunk({ id, ...trunk }: TrunkInput): Promise<void> {
     const { trunks } = await this.box.requestCallControl('a', 'devices', {});
     const revision = trunks.find((one) => one.id === id)?.revision;
     const panel = await PanelSession.logIn(this.box, '10.77.0.11', 'operations');
     const approver = await PanelSession.logIn(this.box, '10.77.0.11', 'dutyManager');
-    await sendApproved(approver, 'weakerCheck', () =>
-      panel.post(`trunks/${id}`, { ...trunk, line: LAB_LINE, revision }),
+    const { version } = await sendApproved<{ version: number }>(approver, 'weakerCheck', () =>
+      revision === undefined
+        ? panel.post('trunks', { id, ...trunk })
+        : panel.post(`trunks/${id}`, { ...trunk, revision }),
     );
-    await this.untilRedundant();
+    for (const { id: node } of this.box.site.nodes)
+      await waitFor(
+        `node ${node} has the trunk`,
+        () => this.box.requestCallControl(node, 'awaitDevices', { version }),
+        SLOW,
+      );
   }
 
   /** Waits until both nodes reach the carrier and could take over, and returns the one that holds the line. */
@@ -101,10 +115,10 @@ export class LineSite {
   }
 
   /** Logs an agent in at a phone that uses this node's service address, and returns its extension. */
-  async staff(node: SiteNodeId): Promise<string> {
+  async staff(node: SiteNodeId, phone: Partial<OpenUaCommand> = {}): Promise<string> {
     const seat = [...this.#unused].find((one) => one.node === node)!;
     this.#unused.delete(seat);
-    await staffSeat(this.lab.phones, seat, { rtpEvery: 1, hz: toneOf(seat.extension) });
+    await staffSeat(this.lab.phones, seat, { rtpEvery: 1, hz: toneOf(seat.extension), ...phone });
     return seat.extension;
   }
 
@@ -129,11 +143,12 @@ export class LineSite {
     return [farm, agent, id, farm === this.patients ? CARRIER_HZ : toneOf(agent)];
   }
 
-  async callIn(number = MAIN_NUMBER): Promise<Call> {
+  /** @param agent The user agent in the carrier's namespace that calls. */
+  async callIn(number = MAIN_NUMBER, agent = 'patients'): Promise<Call> {
     const mobile = this.nextMobile();
-    const id = await this.patients.call('patients', number, mobile);
+    const id = await this.patients.call(agent, number, mobile);
     const seat = await this.untilAnswered(this.lab.phones, mobile);
-    return this.#withAudio([[this.patients, 'patients', id, CARRIER_HZ], seat]);
+    return this.#withAudio([[this.patients, agent, id, CARRIER_HZ], seat]);
   }
 
   async callOut(extension: string): Promise<Call> {

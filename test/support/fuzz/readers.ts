@@ -35,7 +35,7 @@ import { findEndpoint } from '#appliance/call-control/media/sdp/endpoint.js';
 import { isSrtpPassthrough } from '#appliance/call-control/media/sdp/srtp.js';
 import * as sip from '#appliance/call-control/signalling/sip-values.js';
 import { clientKeyOf } from '#appliance/public/admission.js';
-import { moveSdp } from '#appliance/sip-engine/engine/line-gateway.js';
+import { findAudioEndpoint, moveSdp } from '#appliance/sip-engine/engine/line-gateway.js';
 import { canonicalText } from '#appliance/sip-engine/message/canonical-text.js';
 import { checkMessage } from '#appliance/sip-engine/message/check-message.js';
 import { parseSipMessage } from '#appliance/sip-engine/message/parse-sip-message.js';
@@ -222,7 +222,7 @@ export const READERS: Readonly<Record<string, Reader>> = {
     return [requestsPrivacy(text), maskMessages([{ text }], 'middle')];
   }),
   SDP: message([19_000], [SDP], (text) => [
-    [findEndpoint, isHold, forRelay].map((read) => read(text)),
+    [findEndpoint, findAudioEndpoint, isHold, forRelay].map((read) => read(text)),
     answerSameMedia(SDP, text, text),
     moveSdp(text, ['192.0.2.1'], '192.0.2.2', 2),
     [

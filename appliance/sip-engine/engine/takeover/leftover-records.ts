@@ -1,5 +1,5 @@
 import type { StoredRecord } from '../../continuity/continuity-port.js';
-import { dialogKey } from '../../continuity/snapshot-publisher.js';
+import { dialogKey, RELAY_KEY_PREFIX } from '../../continuity/snapshot-publisher.js';
 import type { EngineContext } from '../engine-context.js';
 
 /**
@@ -20,6 +20,7 @@ export function clearStaleRecords(
   ]);
   for (const { key } of records) {
     const isKnown = key.startsWith('t/') ? layer.has(key.slice(2)) : known.has(key);
-    if (!isKnown) publisher.remove(addressId, key);
+    // The ports of the line relay expire by themselves once they have been restored.
+    if (!isKnown && !key.startsWith(RELAY_KEY_PREFIX)) publisher.remove(addressId, key);
   }
 }

@@ -21,6 +21,7 @@ import { ClientRequest } from '../uac/client-request.js';
 import type { ClientRequests } from '../uac/client-requests.js';
 import type { DialogKeeper } from '../dialogs/dialog-keeper.js';
 import type { EngineContext, ServerTx } from '../engine-context.js';
+import type { LineRelay } from '../line-relay.js';
 import { clearStaleRecords } from './leftover-records.js';
 import { parseOwnMessage } from '../message-access.js';
 import { ServerRequest } from '../uas/server-request.js';
@@ -51,6 +52,7 @@ export interface TakeoverOptions {
   readonly servers: ServerRequests;
   readonly clients: ClientRequests;
   readonly continuity: ContinuityPort | undefined;
+  readonly lineRelay: Pick<LineRelay, 'restore'> | undefined;
 }
 
 /** 64 * T1: how long a request whose response was lost may still be retransmitted. */
@@ -153,6 +155,7 @@ export class Takeover {
       const readMs = context.clock.monotonicMs() - startMs;
       if (from === 'partner') this.#forgetStale(addressId);
       else if (from === 'untakingPartner') this.#keepReleased(addressId);
+      this.#options.lineRelay?.restore(records);
       const counts = this.#importAll(records);
       if (from === 'own') clearStaleRecords(context, addressId, records);
       void left?.then((before) => {

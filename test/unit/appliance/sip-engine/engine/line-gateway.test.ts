@@ -27,7 +27,7 @@ function open(...held: readonly string[]) {
   const identities = new LocalIdentities(listens, (address) => held.includes(address));
   const sent: { bytes: Buffer; flow: SipFlow }[] = [];
   const wire = { send: (bytes: Buffer, flow: SipFlow) => void sent.push({ bytes, flow }) };
-  const gateway = new LineGateway(identities, wire);
+  const gateway = new LineGateway(identities, wire, { portFor: () => undefined });
   gateway.setPlans(PLANS);
   const send = (bytes: Buffer, flow: SipFlow): string => {
     gateway.around(wire).send(bytes, flow, { onSendError: () => undefined });
