@@ -456,10 +456,14 @@ function openEnginePeers(
   { site, node }: ApplianceConfigs,
   { telephony, routing }: RuntimeConfig,
   { clock, log }: ProcessContext,
+  later: () => Pick<CallControlParts, 'registrar'>,
 ): EnginePeers {
   const path = sipEngineFiles(node).adminSocket;
   return new EnginePeers({
-    peers: () => sipPeersOf(site, node, { telephony, routing: routing.accepted.config }),
+    peers: () =>
+      sipPeersOf(site, node, { telephony, routing: routing.accepted.config }, (trunkId) =>
+        later().registrar.findServiceRoute(trunkId),
+      ),
     engine: socketClient<SipEngineContract>({ path, deadlineMs: ENGINE_PEERS_TIMEOUT_MS, clock }),
     clock,
     log,
@@ -511,7 +515,7 @@ async function main(): Promise<void> {
   secrets.setTrunks(telephony.trunks);
   let pinningRule = createPinningRule(site, telephony);
   const isPinned = (sdpAddress: string): boolean => pinningRule(sdpAddress);
-  const enginePeers = openEnginePeers(configs, runtimeConfig, { clock, log });
+  const enginePeers = openEnginePeers(configs, runtimeConfig, { clock, log }, () => control);
   const records = new CdrWriter({
     usesTls: (legId) => signalling.usesTls(legId),
     records: store.records,
@@ -589,6 +593,7 @@ async function main(): Promise<void> {
     speech: openSpeech(configs, clock),
     hasDemoPhone: args.includes(DEMO_PHONE_FLAG),
     credentialsOf: (id) => secrets.find(id),
+    onServiceRouteChanged: enginePeers.start.bind(enginePeers),
     onReplicas: (listeners) => void reconciler.onPartner(listeners),
     ...siteRoleChecks(configs),
     isMediaRetired: (address) => isMediaRetired(site, runtimeConfig.devices.accepted.config, address),

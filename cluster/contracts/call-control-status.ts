@@ -147,6 +147,8 @@ export interface ControlEntry {
 export interface ControlRegistration {
   readonly homeNodeId: string;
   readonly isRegistered: boolean;
+  /** Whether the carrier's last 200 has listed more than one binding of the account. */
+  readonly listsOthers?: boolean;
   /** SIP status of the last REGISTER; 0 if not attempted yet, 408 if there was no response. */
   readonly lastStatus: number;
   readonly sinceWallMs: number;

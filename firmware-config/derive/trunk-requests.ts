@@ -128,9 +128,16 @@ export function planRegister(
 }
 
 /** Addresses the OPTIONS request that checks whether the carrier is there. */
-export function planProbe(trunk: TelephonyTrunk): { uri: string; proxy?: string; from?: string } {
+export function planProbe(
+  trunk: TelephonyTrunk,
+  serviceRoute = '',
+): { uri: string; proxy?: string; from?: string; route?: string } {
   const { domain, callerId, user = callerId } = trunk;
-  return { ...addressTo(trunk), ...(domain === undefined ? {} : { from: `sip:${user}@${domain}` }) };
+  return {
+    ...addressTo(trunk),
+    ...(domain === undefined ? {} : { from: `sip:${user}@${domain}` }),
+    ...(serviceRoute === '' ? {} : { route: serviceRoute }),
+  };
 }
 
 /** Returns the trunks of the external emergency number in config order, followed by their backups. */
@@ -151,10 +158,10 @@ export function externalTrunksOf({
  */
 export function planFallbackTarget(
   trunk: TelephonyTrunk,
-  number: string,
+  { number, serviceRoute = '' }: Pick<TrunkCall, 'number' | 'serviceRoute'>,
   ownHost: string,
   rules: DiallingRules,
-): { uri: string; identity: string; requestUri?: string; diversion?: string } {
+): { uri: string; identity: string; requestUri?: string; diversion?: string; route?: string } {
   const user = writeCalledNumber(trunk, { number }, rules);
   const identity = `<sip:${writeCallerId(trunk, trunk.callerId, rules.numberPlan)}@${trunk.domain ?? ownHost}>`;
   return {
@@ -162,6 +169,7 @@ export function planFallbackTarget(
     identity,
     ...(trunk.domain === undefined ? {} : { requestUri: addressTo(trunk, user).uri }),
     ...(trunk.forwardedCallerId === 'diversion' ? { diversion: diversionOf(identity) } : {}),
+    ...(serviceRoute === '' ? {} : { route: serviceRoute }),
   };
 }
 
@@ -169,10 +177,8 @@ export function planFallbackTarget(
  * Returns why the carrier must be expected to refuse the SIP engine's fallback. The engine is a proxy: it holds no password
  * and cannot change From (ADR 23).
  */
-export function findFallbackObstacle(trunk: TelephonyTrunk): 'password' | 'callerId' | 'line' | undefined {
+export function findFallbackObstacle(trunk: TelephonyTrunk): 'password' | 'callerId' | undefined {
   const { password, passwordFile, forwardedCallerId } = trunk;
   if ((password ?? passwordFile) !== undefined) return 'password';
-  // The fallback relays no media, and a dedicated line cannot exchange audio with the LAN.
-  if (trunk.line !== undefined) return 'line';
   return forwardedCallerId === 'hospital' || forwardedCallerId === 'asserted' ? 'callerId' : undefined;
 }

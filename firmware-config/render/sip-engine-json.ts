@@ -9,7 +9,7 @@ import type { Routing } from '#cluster/schema/routing.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
 import { liveStateFiles } from '../paths/live-state-files.js';
 import { sipEngineFiles } from '../paths/sip-engine-files.js';
-import { sipFallback } from './sip-fallback.js';
+import { sipFallback, type FindServiceRoute } from './sip-fallback.js';
 
 const LOOPBACK = '127.0.0.1';
 
@@ -73,7 +73,12 @@ function addressesOfOtherNodes(site: Site, node: NodeConfig): string[] {
 }
 
 /** Returns the part of the engine's config that changes at run time, when call control sends it to the engine. */
-export function sipPeersOf(site: Site, node: NodeConfig, { telephony, routing }: CallConfigs) {
+export function sipPeersOf(
+  site: Site,
+  node: NodeConfig,
+  { telephony, routing }: CallConfigs,
+  findServiceRoute?: FindServiceRoute,
+) {
   // Carriers are exempt from authentication and per-source limits: they have no password, and send many calls from one
   // address. So are the other nodes, whose emergency calls carry a signature that call control checks (ADR 90).
   const carriers = [
@@ -96,7 +101,7 @@ export function sipPeersOf(site: Site, node: NodeConfig, { telephony, routing }:
     // These addresses are reserved, because a phone that registered one of them as its contact would receive the calls
     // sent there.
     reserved: [...new Set([...carriers, ...trunkHosts, ...own])],
-    fallback: sipFallback(site, node, telephony, routing),
+    fallback: sipFallback(site, node, telephony, routing, findServiceRoute),
     ...(lines === undefined ? {} : { lines }),
   };
 }

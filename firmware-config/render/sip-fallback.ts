@@ -2,6 +2,7 @@
  * The SIP engine's fallback routes for emergency calls when call control does not respond (continuity rule 19b): first
  * the partner, then the external line. Pure.
  */
+import { findLine, publicAddressOf } from '../derive/carrier-lines.js';
 import { dialledForms } from '../derive/dialled-forms.js';
 import { listIncomingForms } from '../derive/digit-rules.js';
 import type { NodeConfig } from '../schema/node.js';
@@ -10,7 +11,16 @@ import type { Telephony } from '#cluster/schema/telephony.js';
 import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
 import { externalTrunksOf, planFallbackTarget } from '../derive/trunk-requests.js';
 
-export function sipFallback(site: Site, node: NodeConfig, telephony: Telephony, routing: Routing) {
+/** Returns the Service-Route of a trunk's registration, which is known only while call control runs. */
+export type FindServiceRoute = (trunkId: string) => string | undefined;
+
+export function sipFallback(
+  site: Site,
+  node: NodeConfig,
+  telephony: Telephony,
+  routing: Routing,
+  findServiceRoute?: FindServiceRoute,
+) {
   const emergencies = routing.numbers.filter(({ isEmergency }) => isEmergency);
   const users = emergencies
     .flatMap(({ number }) => dialledForms(number, routing.numberPlan))
@@ -21,7 +31,9 @@ export function sipFallback(site: Site, node: NodeConfig, telephony: Telephony, 
   const ownHost = own.publicAddress ?? own.serviceAddress ?? node.nodeId;
   const externalTargets = externalTrunksOf(telephony).map((trunk) => {
     const number = trunk.emergencyExternalNumber ?? telephony.emergencyExternal.number;
-    return planFallbackTarget(trunk, number, ownHost, routing);
+    const line = findLine(trunk, own.location === 'dr');
+    const call = { number, serviceRoute: findServiceRoute?.(trunk.id) };
+    return planFallbackTarget(trunk, call, line === undefined ? ownHost : publicAddressOf(line), routing);
   });
   const partnerTargets = partner === undefined ? [] : [{ uri: `sip:${partner}:${String(site.ports.sip)}` }];
   const targets = [...partnerTargets, ...externalTargets];

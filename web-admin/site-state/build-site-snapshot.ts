@@ -508,9 +508,10 @@ export function describeSite(input: SnapshotInput): SiteSnapshot {
       isUntrusted: trunk.isUntrusted ?? false,
       fullSinceWallMs: trunk.fullSinceWallMs ?? null,
       registrations: registrations.map(
-        ({ homeNodeId, isRegistered, lastStatus: answer, sinceWallMs: since }) => ({
+        ({ homeNodeId, isRegistered, lastStatus: answer, sinceWallMs: since, listsOthers }) => ({
           homeNodeId,
           isRegistered,
+          ...(listsOthers === undefined ? {} : { listsOthers }),
           lastStatus: answer,
           sinceWallMs: since,
         }),

@@ -300,6 +300,11 @@ const SeatView = Type.Object({
 const RegistrationView = Type.Object({
   homeNodeId: id('Home node of the service address.'),
   isRegistered: Type.Boolean(),
+  listsOthers: Type.Optional(
+    Type.Boolean({
+      description: "Whether the carrier's last 200 has listed more than one binding of the account.",
+    }),
+  ),
   lastStatus: Type.Number({
     description: 'SIP status of the last response; 0 before the first attempt, 408 on timeout.',
   }),

@@ -55,7 +55,7 @@ export interface AdminControl {
   readonly queue: Pick<AcdBridge, 'waiting'>;
   readonly ties: Pick<TieTrunks, 'alarms'>;
   readonly recording: Pick<CallRecording, 'alarms' | 'statusOf'>;
-  readonly registrar: Pick<TrunkRegistrar, 'list'>;
+  readonly registrar: Pick<TrunkRegistrar, 'findServiceRoute' | 'list'>;
   readonly seats: Pick<
     SeatRegistry,
     'findSeat' | 'isHolder' | 'list' | 'nodes' | 'ownBindingsOf' | 'ownDevicesOf' | 'countReady'

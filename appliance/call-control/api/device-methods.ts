@@ -217,7 +217,7 @@ export function deviceMethods(parts: DeviceParts): Handlers<Methods> {
     testDevice: ({ kind, id }) => {
       if (kind === 'phone')
         return askAll(contactsOf(getDevice(kind, telephony.seats, id).id), (uri) => signalling.probe(uri));
-      const probe = planProbe(getDevice(kind, telephony.trunks, id));
+      const probe = planProbe(getDevice(kind, telephony.trunks, id), control.registrar.findServiceRoute(id));
       return askAll([probe.proxy ?? probe.uri], () => signalling.probe(probe.uri, probe));
     },
     testLine: (request) => parts.lineTest.run(request),

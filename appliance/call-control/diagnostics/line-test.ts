@@ -26,7 +26,7 @@ export interface LineTestOptions {
   readonly telephony: Pick<Telephony, 'trunks'>;
   readonly control: {
     readonly tests: Pick<TestCalls, 'runForLine'>;
-    readonly registrar: Pick<TrunkRegistrar, 'renew'>;
+    readonly registrar: Pick<TrunkRegistrar, 'findServiceRoute' | 'renew'>;
     readonly lines: Pick<TrunkCapacity, 'countLines'>;
   };
   readonly signalling: Pick<SignallingPort, 'probe'>;
@@ -76,9 +76,9 @@ export class LineTest {
   }
 
   async #probe(trunk: TelephonyTrunk, traceId: string): Results {
-    const { signalling, traces } = this.#options;
+    const { control, signalling, traces } = this.#options;
     const step = 'reachability';
-    const { uri, ...options } = planProbe(trunk);
+    const { uri, ...options } = planProbe(trunk, control.registrar.findServiceRoute(trunk.id));
     const { status, isUntrusted } = await signalling.probe(uri, { ...options, sipCallId: traceId });
     if (isAlive(status)) return [{ step, state: 'passed' }];
     traces.follow(traceId, traceId);

@@ -302,6 +302,8 @@ export interface RegistrationAnswer {
   readonly expiresSeconds: number;
   /** The Route header that the carrier wants in calls (RFC 3608). */
   readonly serviceRoute?: string | undefined;
+  /** For a 200: whether it lists more than one binding (RFC 3261 10.3, step 8). */
+  readonly listsOthers?: boolean;
   readonly refusal?: RefusalDetails;
 }
 
@@ -312,6 +314,8 @@ export interface ProbeOptions {
   readonly proxy?: string;
   /** The URI in From. Default: our address. */
   readonly from?: string;
+  /** The Route header, which does not change the next hop. */
+  readonly route?: string;
   /** The value of `HAND_OVER_HEADER`. */
   readonly handOver?: string;
 }

@@ -20,7 +20,14 @@ import {
   SDP_CONTENT_TYPE,
   sourceOf,
 } from './sip-message.js';
-import { authenticatedUser, grantedSeconds, readContacts, routeIn, userOf } from './sip-values.js';
+import {
+  authenticatedUser,
+  countBindings,
+  grantedSeconds,
+  readContacts,
+  routeIn,
+  userOf,
+} from './sip-values.js';
 import type { SrfApi, SrfRequest, SrfResponse } from './srf-types.js';
 
 const PROBE_TIMEOUT_MS = 4000;
@@ -84,10 +91,11 @@ export class OutOfDialogRequests {
     response.send(answer.status, undefined, { headers: registerHeaders(answer) });
   }
 
-  probe(uri: string, { sipCallId, proxy, from, handOver }: ProbeOptions = {}): Promise<ProbeAnswer> {
+  probe(uri: string, { sipCallId, proxy, from, route, handOver }: ProbeOptions = {}): Promise<ProbeAnswer> {
     const headers = {
       ...(sipCallId === undefined ? {} : { 'Call-ID': sipCallId }),
       ...(from === undefined ? {} : { From: `<${from}>` }),
+      ...(route === undefined ? {} : { 'X-Preloaded-Route': route }),
       ...(handOver === undefined ? {} : { [HAND_OVER_HEADER]: handOver }),
     };
     return this.#ask(uri, { method: 'OPTIONS', proxy, headers });
@@ -177,6 +185,7 @@ export class OutOfDialogRequests {
             status,
             expiresSeconds: seconds,
             ...(serviceRoute === undefined ? {} : { serviceRoute: routeIn(serviceRoute) }),
+            ...(status === 200 && { listsOthers: countBindings(header(response, 'Contact') ?? '') > 1 }),
             ...(status < 300 || isTooBrief ? {} : { refusal: refusalOf(response) }),
           });
         });

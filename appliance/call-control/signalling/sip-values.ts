@@ -304,6 +304,12 @@ export function grantedSeconds(
   return live.length === 0 && stated.length > 0 ? 0 : Math.min(asked, ...live);
 }
 
+/** Counts the bindings in a registrar's Contact header. One with an expiry of 0 has just been removed. */
+export function countBindings(contact: string): number {
+  return addressesIn(contact, BINDINGS_MAX).filter(({ params }) => !/;\s*expires\s*=\s*0(?!\d)/.test(params))
+    .length;
+}
+
 /** Converts a Service-Route header into the Route header of later calls (RFC 3608 6.1); empty if it has no SIP URI. */
 export function routeIn(serviceRoute: string): string {
   return addressesIn(serviceRoute)

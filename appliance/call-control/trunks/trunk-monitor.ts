@@ -25,6 +25,7 @@ export interface TrunkStatus {
 export interface TrunkMonitorOptions {
   readonly trunks: readonly TelephonyTrunk[];
   readonly signalling: Pick<SignallingPort, 'probe'>;
+  readonly findServiceRoute?: (trunkId: string) => string | undefined;
   readonly isStandby?: () => boolean;
   readonly clock: Clock;
   readonly log: Log;
@@ -109,11 +110,12 @@ export class TrunkMonitor {
   }
 
   async #watch(watched: Watched, isLineNew = false): Promise<void> {
-    const { signalling, clock } = this.#options;
+    const { signalling, findServiceRoute, clock } = this.#options;
     const { probe, everySeconds, status } = watched;
     if (isLineNew) await clock.sleep(LINE_SETUP_MS);
     while (everySeconds > 0 && !this.#isStopped && this.#trunks.get(status.trunkId) === watched) {
-      this.#note(watched, await signalling.probe(probe.uri, probe));
+      const route = findServiceRoute?.(status.trunkId) ?? '';
+      this.#note(watched, await signalling.probe(probe.uri, { ...probe, ...(route !== '' && { route }) }));
       await clock.sleep(everySeconds * 1000);
     }
   }

@@ -24,6 +24,8 @@ export interface TrunkRegistration {
   /** Status of the last response; 408 if there was none, 0 if not tried yet. */
   readonly lastStatus: number;
   readonly sinceWallMs: number;
+  /** Whether the carrier's last 200 has listed more than one binding of the account. */
+  readonly listsOthers?: boolean;
 }
 
 export interface ServiceRoute {
@@ -50,6 +52,8 @@ export interface TrunkRegistrarOptions {
   readonly isStandby: () => boolean;
   readonly newCallId: () => string;
   readonly onServiceRoute: (route: ServiceRoute) => void;
+  /** Called when a route has changed, whichever node has registered. */
+  readonly onRouteChanged?: (() => void) | undefined;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -190,8 +194,14 @@ export class TrunkRegistrar {
     return held.sort((one, other) => (one.homeNodeId < other.homeNodeId ? -1 : 1));
   }
 
-  /** Returns the Route header for a call from a service address. One without a registration uses that of the other. */
-  findServiceRoute(trunkId: string, homeNodeId: string): string | undefined {
+  /**
+   * Returns the Route header for a request from a service address. One without a registration uses that of the other.
+   * @param homeNodeId Default: the first address that this node holds, from which the SIP engine sends unless told otherwise.
+   */
+  findServiceRoute(
+    trunkId: string,
+    homeNodeId = [...this.#options.addresses.keys()].find((id) => this.#held.has(id)),
+  ): string | undefined {
     const known = [...this.#registrations.values()].filter(
       ({ key, trunk }) => trunk.id === trunkId && this.#routes.has(key),
     );
@@ -205,7 +215,13 @@ export class TrunkRegistrar {
 
   /** The holder of an address has the latest route, unless it has just started. */
   onPartnerRoute({ key, route }: ServiceRoute): void {
-    if (this.#registrations.get(key)?.isHeld !== true || !this.#routes.has(key)) this.#routes.set(key, route);
+    if (this.#registrations.get(key)?.isHeld !== true || !this.#routes.has(key)) this.#setRoute(key, route);
+  }
+
+  #setRoute(key: string, route: string): void {
+    const before = this.#routes.get(key) ?? '';
+    this.#routes.set(key, route);
+    if (route !== before) this.#options.onRouteChanged?.();
   }
 
   /** Sets whether this node holds an address. Called on every poll. */
@@ -321,7 +337,7 @@ export class TrunkRegistrar {
 
   #onRegisterResponse(entry: RegistrationState, answer: RegistrationAnswer): void {
     const { clock, onServiceRoute } = this.#options;
-    const { status, expiresSeconds, serviceRoute = '' } = answer;
+    const { status, expiresSeconds, serviceRoute = '', listsOthers } = answer;
     if (status === 423 && expiresSeconds > entry.expiresSeconds && expiresSeconds <= EXPIRES_SECONDS_MAX) {
       entry.expiresSeconds = expiresSeconds;
       if (entry.isHeld) void this.#register(entry);
@@ -329,11 +345,12 @@ export class TrunkRegistrar {
     }
     const isRegistered = isGranted(answer);
     this.#recordStatus(entry, status, isRegistered);
+    if (listsOthers !== undefined) entry.registration = { ...entry.registration, listsOthers };
     if (!entry.isHeld) return;
     // A refusal ends the route (RFC 3608 6.1). After a lost refresh, the carrier still has the binding.
     if (isAlive(status) && !entry.isRemoved) {
       const route = isRegistered ? serviceRoute : '';
-      this.#routes.set(entry.key, route);
+      this.#setRoute(entry.key, route);
       onServiceRoute({ key: entry.key, route });
     }
     entry.failures = isRegistered ? 0 : entry.failures + 1;

@@ -148,6 +148,8 @@ export interface CallControlOptions {
   readonly isFenced: () => boolean;
   /** Handles messages about the media sessions that the two nodes' rtpengine instances replicate for each other. */
   readonly onReplicas: PartnerOptions['onReplicas'];
+  /** The SIP engine needs each trunk's Service-Route for its emergency fallback. */
+  readonly onServiceRouteChanged?: () => void;
   /** Whether the firewall is about to block media from this address. Absent where there is no firewall. */
   readonly isMediaRetired?: (address: string) => boolean;
   /** Opens the RTP endpoint of a test call. */

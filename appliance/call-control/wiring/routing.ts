@@ -189,10 +189,12 @@ export function wireTrunks(
     onServiceRoute: (route) => {
       later().partner.send({ kind: 'serviceRoute', ...route });
     },
+    onRouteChanged: options.onServiceRouteChanged,
   });
   const trunks = new TrunkMonitor({
     trunks: telephony.trunks,
     signalling,
+    findServiceRoute: (trunkId) => registrar.findServiceRoute(trunkId),
     isStandby: options.isStandby,
     clock,
     log,

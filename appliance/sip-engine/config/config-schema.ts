@@ -119,6 +119,7 @@ const FALLBACK_TARGET = object(
     requestUri: string(FORMATS.target),
     identity: string(FORMATS.identity),
     diversion: string(FORMATS.headerText),
+    route: string(FORMATS.headerText),
   },
   ['uri'],
 );

@@ -136,6 +136,8 @@ export interface FallbackTarget {
   readonly requestUri?: string;
   /** Diversion to send to this target. Defaults to the value in the request. */
   readonly diversion?: string;
+  /** Route to send to this target, which stays the next hop (RFC 3608). */
+  readonly route?: string;
 }
 
 export interface FallbackRoute {

@@ -129,7 +129,7 @@ spec('the Phones page of a new site', { deadlineMs: 120_000 }, (it) => {
 });
 
 spec('the trunk form', { deadlineMs: 120_000 }, (it) => {
-  it('saves an IMS account from its preset, and adds no new setting to an older trunk', async (t) => {
+  it('saves an IMS account with a dedicated line from its preset, adds no new setting to an older trunk, and warns of one registration', async (t) => {
     const pages = await PagesBrowser.open({ roles: ['operations'], width: 1366, height: 1500 });
     t.defer(() => pages.close());
     const { page, panel } = pages;
@@ -176,6 +176,8 @@ spec('the trunk form', { deadlineMs: 120_000 }, (it) => {
       await dialog.getByText(text, { exact: true }).click();
     const fields = { allowedSources: '10.77.0.20 ', ...typed, departmentCallerIds_0_number: '+861065129001' };
     for (const [field, text] of Object.entries(fields)) await page.locator(`input#${field}`).fill(text);
+    const line = { port: 'eno2', address: '10.79.5.2/29' };
+    for (const [field, text] of Object.entries(line)) await page.locator(`input#line_${field}`).fill(text);
     await choose('departmentCallerIds_0_departmentId', '总机');
     await choose('forwardedCallerId', 'Diversion');
     await page.screenshot({ path: `${SHOTS}/trunk-form-zh.png`, animations: 'disabled' });
@@ -189,11 +191,31 @@ spec('the trunk form', { deadlineMs: 120_000 }, (it) => {
       ...trunk,
       ...typed,
       kind: 'registering',
+      line,
       numberFormat: 'e164',
       forwardedCallerId: 'diversion',
       departmentCallerIds: [{ departmentId: 'reception', number: '+861065129001' }],
     });
     assert.is(edited?.kind, 'changeTrunk');
     assert.not.match(JSON.stringify(edited), /CallerId|callerIdFormat|identityHeader|usesSrv|domain|login/);
+
+    const status = { trunkId: 'main', isUp: true, lastStatus: 200, isUntrusted: false, sinceWallMs: 0 };
+    const showListed = (listsOthers: boolean) =>
+      pages.show({
+        trunks: ['a', 'b'].map((node) => ({
+          ...status,
+          node,
+          fullSinceWallMs: null,
+          registrations: [
+            { homeNodeId: node, isRegistered: true, lastStatus: 200, sinceWallMs: 0, listsOthers },
+          ],
+        })),
+      });
+    const warning = page.getByText('main 的运营商只列出了两个节点中的一条注册');
+    await showListed(false);
+    await warning.waitFor();
+    await page.screenshot({ path: `${SHOTS}/one-registration-zh.png`, animations: 'disabled' });
+    await showListed(true);
+    await warning.waitFor({ state: 'detached' });
   });
 });

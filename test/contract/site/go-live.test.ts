@@ -44,6 +44,28 @@ function reportTrunk(site: Site, change: Partial<SnapshotTrunk>): void {
   };
 }
 
+/** Each node's registration is listed alone. */
+function listOneRegistration(site: Site, accepts: Site['carrierAccepts'], testedWallMs = NOW): void {
+  const registrations = ['a', 'b'].map((homeNodeId) => ({
+    homeNodeId,
+    isRegistered: true,
+    lastStatus: 200,
+    sinceWallMs: 0,
+    listsOthers: false,
+  }));
+  reportTrunk(site, { registrations });
+  const test = {
+    number: NUMBER,
+    trunkId: 'main',
+    status: null,
+    returnedMs: 9,
+    failuresInARow: 0,
+    isOverdue: false,
+  };
+  site.snapshot = { ...site.snapshot, tests: [{ ...test, outcome: 'ok', atWallMs: testedWallMs }] };
+  site.carrierAccepts = accepts;
+}
+
 function ignoreOptions(site: Site): void {
   site.config.trunks = site.config.trunks.map((trunk) => ({ ...trunk, optionsEverySeconds: 0 }));
   site.statuses.set('a main', 408);
@@ -378,6 +400,21 @@ const FAULTS: readonly Fault[] = [
       reportTrunk(site, {
         registrations: [{ homeNodeId: 'b', isRegistered: false, lastStatus: 403, sinceWallMs: 0 }],
       }),
+  },
+  {
+    line: 'trunks',
+    code: 'TRUNK_ONE_REGISTRATION',
+    page: 'trunks',
+    advice: /registered last.*Dedicated line/,
+    cause: (site) => listOneRegistration(site, 'lastRegistered'),
+  },
+  {
+    line: 'trunks',
+    code: 'TRUNK_ONE_LISTED',
+    page: 'trunks',
+    advice: /only one of the two registrations.*Dedicated line/,
+    isUntested: true,
+    cause: (site) => listOneRegistration(site, 'neither'),
   },
   {
     line: 'trunks',
@@ -938,6 +975,16 @@ spec('the go-live check', { deadlineMs: 60_000 }, (it, before) => {
     ]);
   });
 
+  it('accepts a carrier that lists one registration once a call has passed, and dials only where no phone can ring', async () => {
+    const check = async (testedWallMs: number) => {
+      const site = new Site(vault);
+      listOneRegistration(site, 'both', testedWallMs);
+      return [notPassed(linesOf(await site.run(), en)), site.dialled.includes('a line')];
+    };
+    assert.equal(await check(NOW - HOUR_MS), [[], true]);
+    assert.equal(await check(NOW - DAY_MS - HOUR_MS), [['trunks'], false]);
+  });
+
   it("names the trunks that can carry the SIP engine's fallback, and warns if none can", async () => {
     const check = async (...changes: readonly object[]) => {
       const site = new Site(vault);
@@ -952,7 +999,7 @@ spec('the go-live check', { deadlineMs: 60_000 }, (it, before) => {
     assert.match(await check(account, { forwardedCallerId: 'diversion' }), /^passed false .*: backup$/);
     assert.match(await check(account, { forwardedCallerId: 'hospital' }), /^passed true Warning: no trunk/);
     const line = { port: 'eth1', address: '10.79.5.2/29' };
-    assert.match(await check({ line, isEmergencyTrunk: true }), /^passed true .*: backup$/);
+    assert.match(await check({ line, isEmergencyTrunk: true }), /^passed false .*: main, backup$/);
   });
 
   it('accepts a declined external number, a warning, and a failed drill that was repeated', async () => {

@@ -180,6 +180,14 @@ spec('the requests of a trunk', { deadlineMs: 60_000 }, (it) => {
     test.reply(writeSipText('SIP/2.0 486 Busy Here', responseHeaders(test, 'c')));
     await tested;
     assert.equal([refresh, forwarded.invite!, own, ack, test].map(routeOf), [[], hops, hops, hops, hops]);
+    assert.is(lab.control.registrar.list()[0]?.listsOthers, true);
+
+    lab.setTrunk({ ...IMS, optionsEverySeconds: 3600 });
+    const probe = await carrier.expect(
+      'a probe',
+      (one) => one.method === 'OPTIONS' && routeOf(one).length > 0,
+    );
+    assert.equal(routeOf(probe), hops);
   });
 
   it("have the department's number when a patient is transferred to a mobile", async (t) => {

@@ -42,6 +42,7 @@ const DR_ADDRESSES = new Map([['d', '10.78.0.11']]);
 const CARRIER = { address: '10.77.0.20', port: 5060, protocol: 'udp' };
 
 export interface FakeNetwork {
+  readonly onServiceRouteChanged?: () => void;
   readonly speech?: SpeechAccess;
   readonly nodeEndpoints?: ReadonlyMap<string, Record<'udp' | 'tls', string>>;
   readonly signalling?: Partial<SignallingPort>;
@@ -147,6 +148,7 @@ export class FakeCallNode {
     };
     this.control = composeCallControl({
       ...(network.speech && { speech: network.speech }),
+      onServiceRouteChanged: () => network.onServiceRouteChanged?.(),
       flows: {
         findActive: (id) => this.flows.findActive(id),
         findRevision: (id) => this.flows.findRevision(id),

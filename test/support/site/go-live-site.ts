@@ -83,6 +83,9 @@ export class SimulatedGoLiveSite {
   oneSided: ControlDirectory['oneSided'] = [];
   lastTest: Partial<ControlTest> = { outcome: 'ok', atWallMs: NOW };
   testOutcome = 'ok';
+  /** Whose calls the carrier takes in a line test. */
+  carrierAccepts: 'both' | 'lastRegistered' | 'neither' = 'both';
+  #lastRegistered = '';
   /** The result of the emergency key in every queue. */
   keyOutcome = 'ok';
   isSpeechDeclined = false;
@@ -224,6 +227,14 @@ export class SimulatedGoLiveSite {
       runTestCall: () => {
         this.dialled.push(`${node} ${String(params['trunk'])}`);
         return { outcome: this.testOutcome };
+      },
+      testLine: () => {
+        if (params['stage'] === 'registration') this.#lastRegistered = node;
+        else this.dialled.push(`${node} line`);
+        const isAccepted = { both: true, lastRegistered: node === this.#lastRegistered, neither: false };
+        return isAccepted[this.carrierAccepts]
+          ? [{ step: 'callIn', state: 'passed' }]
+          : [{ step: 'callOut', state: 'failed', status: 403 }];
       },
       inspectHost: () => this.#inspect(String(params['hostId'])),
       clusterCertificate: () => ({ expiresWallMs: NEXT_YEAR }),

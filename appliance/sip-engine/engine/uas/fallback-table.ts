@@ -63,11 +63,11 @@ export class FallbackTable {
       provisionalTimeoutMs: this.#config.triedMs,
       requestUriOf: (uri) => byUri.get(uri)?.requestUri ?? uri,
       replacing: (uri) => {
-        const { identity, diversion } = byUri.get(uri) ?? {};
-        return [
-          ...(identity === undefined ? [] : [{ name: 'P-Asserted-Identity', value: identity }]),
-          ...(diversion === undefined ? [] : [{ name: 'Diversion', value: diversion }]),
-        ];
+        const { identity, diversion, route } = byUri.get(uri) ?? {};
+        const headers = { 'P-Asserted-Identity': identity, Diversion: diversion, Route: route };
+        return Object.entries(headers).flatMap(([name, value]) =>
+          value === undefined ? [] : { name, value },
+        );
       },
     };
   }

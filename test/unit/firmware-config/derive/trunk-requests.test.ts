@@ -65,7 +65,7 @@ spec('the requests of a trunk', (it) => {
     const trunk = { ...main, domain: 'ims.example', forwardedCallerId: 'diversion' } as const;
     const identity = `<sip:${OURS}@ims.example>`;
     assert.equal(invite(trunk, { name: 'test' }).headers, { 'P-Asserted-Identity': `"test" ${identity}` });
-    assert.equal(planFallbackTarget(trunk, '120', '10.77.0.11', routing), {
+    assert.equal(planFallbackTarget(trunk, { number: '120' }, '10.77.0.11', routing), {
       uri: 'sip:120@10.77.0.20:5060',
       requestUri: 'sip:120@ims.example',
       identity,

@@ -121,6 +121,24 @@ export const goLiveErrors = defineErrors({
       zh: '中继 {trunk} 未接受节点 {node} 的注册（状态 {status}）。若为 401 或 403，请更正中继的用户名和密码；否则请联系运营商。',
     },
   },
+  GO_LIVE_TRUNK_ONE_REGISTRATION: {
+    message: 'the carrier of trunk {trunk} takes calls only from the node that registered last',
+    action: 'Edit the trunk and switch on "Dedicated line", so that both nodes use one address.',
+    retryable: false,
+    page: {
+      zh: '中继 {trunk} 的运营商只接受最后注册的节点发起的呼叫。请编辑中继并开启“运营商专线”，使两个节点共用一个地址。',
+    },
+  },
+  GO_LIVE_TRUNK_ONE_LISTED: {
+    message:
+      'the carrier of trunk {trunk} lists only one of the two registrations, and no call has shown that it accepts both nodes',
+    action:
+      'Switch on "Dedicated line" in the trunk. Or pass "Test this line" and a test call over it, and run the check again.',
+    retryable: false,
+    page: {
+      zh: '中继 {trunk} 的运营商只列出两条注册中的一条，且尚无呼叫证明它接受两个节点。请在中继中开启“运营商专线”；或者在“测试线路”和经该中继的拨测都通过后重新检查。',
+    },
+  },
   GO_LIVE_TRUNK_NOT_PROBED: {
     message: 'trunk {trunk} ignores OPTIONS, and has carried no test call in the last 15 minutes',
     action: 'Place a test call over it.',

@@ -203,13 +203,9 @@ export const messages = {
     en: 'Trunks that can forward an emergency while call control is down: {value}',
     zh: '呼叫控制停止时可转出急救来电的中继：{value}',
   },
-  'finding.hasSilentFallback': {
-    en: 'Warning: while call control is down on every node, an emergency from a dedicated line is forwarded without audio. Tell the duty staff to call such a caller back.',
-    zh: '警告：所有节点的呼叫控制都停止时，来自运营商专线的急救来电转出后没有声音。请告知值班人员回拨此类来电。',
-  },
   'finding.hasNoFallbackTrunk': {
-    en: 'Warning: no trunk can forward an emergency while call control is down on every node. Give the external number a trunk on the LAN that needs no password and accepts the caller’s number, such as an E1 gateway.',
-    zh: '警告：所有节点的呼叫控制都停止时，没有中继能转出急救来电。请为外部急救号码增加一条位于院内网络、无需密码且接受来电者号码的中继，如 E1 网关。',
+    en: 'Warning: no trunk can forward an emergency while call control is down on every node. Give the external number a trunk that needs no password and accepts the caller’s number, such as an E1 gateway.',
+    zh: '警告：所有节点的呼叫控制都停止时，没有中继能转出急救来电。请为外部急救号码增加一条无需密码且接受来电者号码的中继，如 E1 网关。',
   },
   'finding.trunksAnswering': { en: 'Answered: {value}', zh: '已响应：{value}' },
   'finding.phonesAnswering': { en: 'Phones that answered: {value}', zh: '已响应的话机：{value} 部' },

@@ -47,6 +47,32 @@ function isUndelivered(results: readonly LineStepResult[]): boolean {
   return results.some(({ step, state }) => (step === 'callOut' || step === 'callIn') && state === 'failed');
 }
 
+/**
+ * Many IMS networks keep one registration for an account, and refuse calls from any other address. A node therefore calls
+ * just after its partner has registered. A call that gets through only after the node's own registration proves it.
+ */
+export async function callAfterPartner(
+  node: string,
+  partner: string,
+  ask: LineTestOptions['ask'],
+): Promise<readonly LineStepResult[]> {
+  const callAfter = async (registered: string): Promise<readonly LineStepResult[]> => {
+    await ask(registered, 'registration');
+    return ask(node, 'call');
+  };
+  const results = await callAfter(partner);
+  if (!isUndelivered(results) || results.some(({ diagnosis }) => diagnosis === 'password')) return results;
+  const isCured = (await callAfter(node)).some(({ step, state }) => step === 'callIn' && state === 'passed');
+  // The third call rules out a passing fault.
+  return isCured && isUndelivered(await callAfter(partner))
+    ? results.map(({ step }) =>
+        step === 'callOut'
+          ? { step, state: 'failed', finding: 'oneRegistration' }
+          : { step, state: 'untested' },
+      )
+    : results;
+}
+
 class LineTestRun {
   readonly #options: LineTestOptions;
   readonly #steps = new Map<LineStep, TestedStep>();
@@ -92,32 +118,12 @@ class LineTestRun {
     }
   }
 
-  /**
-   * Many IMS networks keep one registration for an account, and refuse calls from any other address. Each node therefore
-   * calls just after its partner has registered. A call that gets through only after the node's own registration proves it.
-   */
-  async #call(node: string): Promise<readonly LineStepResult[]> {
+  #call(node: string): Promise<readonly LineStepResult[]> {
     const { trunk, nodes } = this.#options;
     const partner = nodes.find((one) => one !== node);
-    if (trunk.kind !== 'registering' || trunk.line !== undefined || partner === undefined)
-      return this.#ask(node, 'call');
-    const callAfter = async (registered: string): Promise<readonly LineStepResult[]> => {
-      await this.#ask(registered, 'registration');
-      return this.#ask(node, 'call');
-    };
-    const results = await callAfter(partner);
-    if (!isUndelivered(results) || results.some(({ diagnosis }) => diagnosis === 'password')) return results;
-    const isCured = (await callAfter(node)).some(
-      ({ step, state }) => step === 'callIn' && state === 'passed',
-    );
-    // The third call rules out a passing fault.
-    return isCured && isUndelivered(await callAfter(partner))
-      ? results.map(({ step }) =>
-          step === 'callOut'
-            ? { step, state: 'failed', finding: 'oneRegistration' }
-            : { step, state: 'untested' },
-        )
-      : results;
+    return trunk.kind !== 'registering' || trunk.line !== undefined || partner === undefined
+      ? this.#ask(node, 'call')
+      : callAfterPartner(node, partner, this.#ask.bind(this));
   }
 
   async #tryOthers(node: string, stage: LineStage, result: LineStepResult): Promise<Partial<TestedStep>> {

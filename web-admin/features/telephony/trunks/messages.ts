@@ -4,8 +4,8 @@ import type { TextTable } from '#cluster/base/text-table.js';
 export const messages = {
   'carrierLine.title': { en: 'Dedicated line', zh: '运营商专线' },
   'carrierLine.help': {
-    en: 'The carrier has its own cable or VLAN, or accepts only one address. Both nodes share that address.',
-    zh: '运营商提供独立网线或 VLAN，或只接受一个地址。两个节点共用该地址。',
+    en: 'The carrier has its own cable or VLAN, or accepts only one address or registration, as many IMS networks do. Both nodes share that address. Without a carrier’s cable, enter the LAN’s port, a free LAN address and the LAN’s gateway.',
+    zh: '运营商提供独立网线或 VLAN，或只接受一个地址或一条注册（许多 IMS 网络如此）。两个节点共用该地址。如无运营商网线，请填写院内网的网口、一个空闲的院内地址和院内网关。',
   },
   'carrierLine.portAt': { en: 'Port at node {node}', zh: '节点 {node} 的网口' },
   'carrierLine.samePort': { en: 'The same name', zh: '名称相同' },
@@ -42,6 +42,14 @@ export const messages = {
   'trunk.notNeeded': { en: 'Not required', zh: '无需注册' },
   'trunk.notTried': { en: 'Pending', zh: '待注册' },
   'trunk.notGranted': { en: 'with expiry 0', zh: '有效期为 0' },
+  'trunk.oneListed': {
+    en: 'The carrier of {trunk} lists only one of the two nodes’ registrations',
+    zh: '{trunk} 的运营商只列出了两个节点中的一条注册',
+  },
+  'trunk.oneListedNext': {
+    en: 'It may refuse the other node’s calls. Edit the trunk and switch on “Dedicated line”, so that both nodes use one address. If “Test this line” passes, the carrier keeps both and you need not.',
+    zh: '它可能拒绝另一节点的呼叫。请编辑中继并开启“运营商专线”，使两个节点共用一个地址。若“测试线路”通过，说明运营商保留了两条注册，无需更改。',
+  },
   'trunk.lines': { en: 'Channels', zh: '并发数' },
   'trunk.callerId': { en: 'Caller ID', zh: '外显号码' },
   'trunk.linesInUse': { en: 'Channels in use', zh: '占用通道' },

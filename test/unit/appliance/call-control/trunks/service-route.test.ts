@@ -2,28 +2,39 @@
 import type { RegistrationAnswer } from '#appliance/call-control/ports/signalling-port.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import type { TelephonyTrunk } from '#cluster/schema/telephony.js';
+import { sipPeersOf } from '#firmware-config/render/sip-engine-json.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { site } from '#test/support/line-trunk.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const FIRST = '<sip:orig@scscf1.ims.example;lr>';
 const SECOND = '<sip:orig@scscf2.ims.example;lr>';
 const LINE = { port: 'eth1', address: '10.79.5.2/29' };
 
-async function open(changes: Partial<TelephonyTrunk>) {
+async function open(settings: Partial<TelephonyTrunk>) {
   const clock = new FakeClock();
   const carrier = { status: 200, serviceRoute: FIRST as string | undefined, isSilent: false };
   const register = (): Promise<RegistrationAnswer> =>
     new Promise((resolve) => {
       if (!carrier.isSilent) resolve({ ...carrier, expiresSeconds: 60 });
     });
+  const changes: string[] = [];
   const start = (id: 'a' | 'b'): FakeCallNode => {
-    const node = new FakeCallNode(id, clock, undefined, { signalling: { register } });
+    const node = new FakeCallNode(id, clock, undefined, {
+      signalling: { register },
+      onServiceRouteChanged: () => void changes.push(id),
+    });
     edit(node, {});
     return node;
   };
   const edit = (node: FakeCallNode, more: Partial<TelephonyTrunk>): void => {
     const [main, ...others] = node.telephony.trunks;
-    node.telephony.trunks = [{ ...main!, kind: 'registering', user: 'ward', ...changes, ...more }, ...others];
+    node.telephony.trunks = [
+      { ...main!, kind: 'registering', user: 'ward', ...settings, ...more },
+      ...others,
+    ];
     node.control.onTelephonyChanged();
   };
   const [a, b] = [start('a'), start('b')];
@@ -31,7 +42,7 @@ async function open(changes: Partial<TelephonyTrunk>) {
   a.control.registrar.setHeld('a', true);
   b.control.registrar.setHeld('b', true);
   await clock.advance(1000);
-  return { clock, carrier, a, b, start, edit };
+  return { clock, carrier, a, b, start, edit, changes };
 }
 
 function routeOf({ control }: FakeCallNode, homeNodeId: string): string | undefined {
@@ -86,6 +97,21 @@ spec('the Service-Route of a trunk', (it) => {
       await clock.advance(31_000);
       assert.equal([routeOf(a, 'a'), routeOf(b, 'b')], [route, route]);
     });
+
+  it("reaches each node's SIP engine for the emergency fallback whenever it changes", async () => {
+    const { clock, carrier, a, b, changes } = await open({ line: LINE });
+    const fallbackRouteOf = ({ telephony, control }: FakeCallNode): string | undefined => {
+      const configs = { ...parseExampleCalls(site), telephony };
+      const findRoute = (id: string) => control.registrar.findServiceRoute(id);
+      const { fallback } = sipPeersOf(site, { nodeId: 'b' } as NodeConfig, configs, findRoute);
+      return fallback?.routes[0]?.targets.flatMap((target) => ('route' in target ? target.route : [])).join();
+    };
+    await clock.advance(31_000);
+    assert.equal([changes, fallbackRouteOf(b)], [['a', 'b'], FIRST]);
+    carrier.serviceRoute = SECOND;
+    await clock.advance(31_000);
+    assert.equal([changes.length, fallbackRouteOf(a), fallbackRouteOf(b)], [4, SECOND, SECOND]);
+  });
 
   it('is not sent to another server', async () => {
     const { carrier, a, edit } = await open({});

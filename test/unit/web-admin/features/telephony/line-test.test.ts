@@ -60,7 +60,10 @@ async function test(line: Line) {
     new LineTest({
       telephony: { trunks: [trunk] },
       control: {
-        registrar: { renew: async () => [{ status: 200, expiresSeconds: register(node), sipCallId: 'id' }] },
+        registrar: {
+          findServiceRoute: () => undefined,
+          renew: async () => [{ status: 200, expiresSeconds: register(node), sipCallId: 'id' }],
+        },
         lines: { countLines: () => ({ used: usedChannels, ordinary: 10 }) },
         tests: {
           runForLine: async (tried, _number, dial) => {

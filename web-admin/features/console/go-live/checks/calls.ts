@@ -12,7 +12,9 @@ import { findLine } from '#firmware-config/derive/carrier-lines.js';
 import { externalTrunksOf, findFallbackObstacle } from '#firmware-config/derive/trunk-requests.js';
 import { placeSelfTest, retryFor } from '../../../site/drills/drill-site.js';
 import { PATIENCE_MS } from '../../../site/drills/health-check.js';
+import { callAfterPartner } from '../../../telephony/line-test/run-line-test.js';
 import { describeBlocked } from '../../../telephony/phones/model/plan-admissions.js';
+import { mayKeepOneRegistration } from '../../../telephony/trunks/model/shared-account.js';
 import { goLiveErrors } from '../errors.js';
 import { listFullNodes, listText, type Check, type GoLiveSite, type Problems } from './check.js';
 
@@ -101,7 +103,33 @@ function isUsedAtDr(trunk: TelephonyTrunk, trunks: readonly TelephonyTrunk[]): b
   return !hasBackup || findLine(trunk, false) === undefined;
 }
 
-export const checkTrunks: Check = async (site, problems) => {
+/** Finds out by a call whether a carrier that lists one registration refuses the other node, if such a call rings no phone. */
+async function assertBothMayCall(
+  site: GoLiveSite,
+  [node, partner]: readonly string[],
+  trunk: string,
+  signal: AbortSignal,
+): Promise<void> {
+  const { command, clock } = site;
+  const isRecognised = site
+    .snapshot()
+    .tests.some(
+      ({ trunkId, outcome, atWallMs }) =>
+        trunkId === trunk && RECOGNISED.includes(outcome ?? '') && clock.wallMs() - (atWallMs ?? 0) <= DAY_MS,
+    );
+  const results =
+    isRecognised && node !== undefined && partner !== undefined
+      ? await callAfterPartner(node, partner, (one, stage) =>
+          retryFor(clock, PATIENCE_MS, signal, () => command(one, 'calls', 'testLine', { id: trunk, stage })),
+        )
+      : [];
+  if (results.some(({ finding }) => finding === 'oneRegistration'))
+    throw goLiveErrors.GO_LIVE_TRUNK_ONE_REGISTRATION({ trunk });
+  if (!results.some(({ step, state }) => step === 'callIn' && state === 'passed'))
+    throw goLiveErrors.GO_LIVE_TRUNK_ONE_LISTED({ trunk });
+}
+
+export const checkTrunks: Check = async (site, problems, { signal }) => {
   const { trunks } = await site.command(site.node, 'calls', 'exportConfig');
   if (trunks.length === 0) throw goLiveErrors.GO_LIVE_NO_TRUNK();
   const drNodes = site.snapshot().nodes.filter(({ role, location }) => role === 'full' && location === 'dr');
@@ -113,6 +141,8 @@ export const checkTrunks: Check = async (site, problems) => {
       users.map((node) => problems.attempt(node, () => probeTrunk(site, node, trunk))),
     );
     if (answered.includes(false)) unanswered.push(trunk.id);
+    if (mayKeepOneRegistration(site.snapshot().trunks.filter(({ trunkId }) => trunkId === trunk.id)))
+      await problems.attempt(site.node, () => assertBothMayCall(site, nodes, trunk.id, signal));
   }
   await checkAudio(site, problems, ({ setting }) => setting === 'mediaNetworks');
   addRejectedMedia(site, problems, true);
@@ -297,10 +327,8 @@ function checkExternalNumber({ options, routing, trunks }: SiteConfig, problems:
   const able = externalTrunksOf({ ...options, trunks }).filter(
     (one) => findFallbackObstacle(one) === undefined,
   );
-  const arrivesOnLine = trunks.some(({ isEmergencyTrunk, line }) => isEmergencyTrunk && line !== undefined);
   return {
     externalNumber: number,
-    ...(arrivesOnLine && able.length > 0 && { hasSilentFallback: true }),
     ...(able.length === 0
       ? { hasNoFallbackTrunk: true }
       : { fallbackTrunks: listText(able.map(({ id }) => id)) }),

@@ -68,6 +68,7 @@ const UNTESTED: ReadonlySet<string> = new Set([
   'GO_LIVE_NO_ADDRESS',
   'GO_LIVE_HOST_UNMANAGED',
   'GO_LIVE_TRUNK_NOT_PROBED',
+  'GO_LIVE_TRUNK_ONE_LISTED',
   'GO_LIVE_TEST_CALL_UNPROVEN',
   'GO_LIVE_TRUNK_BUSY',
   'GO_LIVE_CLOCK_UNKNOWN',
@@ -112,7 +113,7 @@ export function describeLines(
       state: stateOf(step),
       title,
       findings,
-      hasWarning: ['hasNoFallbackTrunk', 'hasSilentFallback'].some((name) => step.findings?.[name] === true),
+      hasWarning: step.findings?.['hasNoFallbackTrunk'] === true,
       problems,
       guide: `docs/administrator/go-live.md#${section}`,
     };

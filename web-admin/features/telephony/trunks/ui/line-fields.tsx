@@ -1,6 +1,6 @@
 /** The part of the trunk form for a dedicated line, and the state of the lines at each node. */
 import { AutoComplete, Form, Switch, Tag } from 'antd';
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { SnapshotNode } from '#web-admin/site-state/site-snapshot.ts';
 import { Field, IntegerField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
@@ -39,15 +39,21 @@ function PortField({
   );
 }
 
-function LineSettings(): ReactNode {
-  const t = useTexts();
-  const location = Form.useWatch<string | undefined>(['line', 'location']) ?? 'site';
+/** Returns the sorted IDs of the nodes that handle calls at a location. */
+export function useCallNodes(location: string): readonly string[] {
   const nodeIds = useLivePart(({ snapshot }) =>
     snapshot?.nodes
       .flatMap((node) => (node.role === 'full' && node.location === location ? node.nodeId : []))
       .join(),
   );
-  const [first = '', second] = (nodeIds ?? '').split(',').sort();
+  return (nodeIds ?? '').split(',').sort();
+}
+
+function LineSettings(): ReactNode {
+  const t = useTexts();
+  const [first = '', second] = useCallNodes(
+    Form.useWatch<string | undefined>(['line', 'location']) ?? 'site',
+  );
   return (
     <>
       <div className="form-row">
@@ -86,13 +92,18 @@ function LineSettings(): ReactNode {
 }
 
 /** While the switch is off, the form has no `line`. */
-export function LineFields({ hasLine }: { readonly hasLine: boolean }): ReactNode {
+export function LineFields({
+  isOn,
+  onChange,
+}: {
+  readonly isOn: boolean;
+  readonly onChange: (isOn: boolean) => void;
+}): ReactNode {
   const t = useTexts();
-  const [isOn, setOn] = useState(hasLine);
   return (
     <>
       <Field label={t('carrierLine.title')} htmlFor="has-line" extra={t('carrierLine.help')}>
-        <Switch id="has-line" checked={isOn} onChange={setOn} />
+        <Switch id="has-line" checked={isOn} onChange={onChange} />
       </Field>
       {isOn ? <LineSettings /> : null}
     </>

@@ -1,6 +1,6 @@
 /** The form for adding or editing a trunk. */
 import { Collapse, Form, Radio } from 'antd';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { TrunkInput } from '#cluster/schema/devices.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -19,7 +19,7 @@ import { codeOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { NetworkSelect } from '../../phones/ui/network-select.tsx';
 import { useSaving, withoutEmpty, type Trunk } from '../../phones/ui/use-devices.ts';
-import { LineFields } from './line-fields.tsx';
+import { LineFields, useCallNodes } from './line-fields.tsx';
 import { DigitFields } from './digit-fields.tsx';
 import { TRUNK_PRESETS } from '../model/presets.ts';
 import { CallerIdFields } from './caller-id-fields.tsx';
@@ -39,8 +39,10 @@ const NEW_TRUNK: Partial<TrunkInput> = {
 const upperCase = (...values: readonly string[]) =>
   values.map((value) => ({ value, label: value.toUpperCase() }));
 
-function Presets(): ReactNode {
+/** Many IMS networks keep one registration for an account, so a pair starts with a dedicated line. */
+function Presets({ setHasLine }: { readonly setHasLine: (hasLine: boolean) => void }): ReactNode {
   const t = useTexts();
+  const isPair = useCallNodes('site').length > 1;
   const form = Form.useFormInstance();
   return (
     <Field label={t('trunk.preset')}>
@@ -49,9 +51,11 @@ function Presets(): ReactNode {
         aria-label={t('trunk.preset')}
         defaultValue="sip"
         options={codeOptions(t, 'trunkPreset', ['sip', 'ims', 'e1', 'pbx'])}
-        onChange={({ target }) =>
-          form.setFieldsValue(TRUNK_PRESETS[target.value as keyof typeof TRUNK_PRESETS])
-        }
+        onChange={({ target }) => {
+          form.setFieldsValue(TRUNK_PRESETS[target.value as keyof typeof TRUNK_PRESETS]);
+          // A line that has been filled in stays.
+          if (!form.isFieldTouched(['line', 'address'])) setHasLine(isPair && target.value === 'ims');
+        }}
       />
     </Field>
   );
@@ -160,6 +164,7 @@ export function TrunkForm(props: {
   const { trunk, onClose } = props;
   const t = useTexts();
   const saving = useSaving();
+  const [hasLine, setHasLine] = useState(trunk?.line !== undefined);
   const send = (values: TrunkInput): Promise<unknown> => {
     const { id, ...body } = withoutEmpty({
       ...values,
@@ -193,7 +198,11 @@ export function TrunkForm(props: {
       close={onClose}
       extra={trunk === undefined ? null : <RemoveButton id={trunk.id} onClose={onClose} />}
     >
-      {trunk === undefined ? <Presets /> : <p className="hint">{t('trunk.undoHelp')}</p>}
+      {trunk === undefined ? (
+        <Presets setHasLine={setHasLine} />
+      ) : (
+        <p className="hint">{t('trunk.undoHelp')}</p>
+      )}
       <div className="form-row">
         <TextField
           name="id"
@@ -229,7 +238,7 @@ export function TrunkForm(props: {
           options={codeOptions(t, 'drWay', ['manual', 'overflow', 'registers'])}
         />
       </div>
-      <LineFields hasLine={trunk?.line !== undefined} />
+      <LineFields isOn={hasLine} onChange={setHasLine} />
       <SwitchField name="isPbx" label={t('trunk.isPbx')} extra={t('trunk.isPbxHelp')} />
       <Collapse ghost size="small" items={[callerId, digits, more]} />
     </FormFrame>

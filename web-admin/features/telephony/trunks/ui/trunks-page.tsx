@@ -10,6 +10,7 @@ import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
+import { Notice } from '#web-admin/ui/notice.tsx';
 import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
@@ -21,6 +22,7 @@ import { BlockedAudioNotice } from '../../phones/ui/blocked-audio.tsx';
 import { TrunkImport } from '../../phones/ui/device-import.tsx';
 import { OptionsButton } from '../../phones/ui/options-form.tsx';
 import { useDevices, useDeviceStatus } from '../../phones/ui/use-devices.ts';
+import { mayKeepOneRegistration } from '../model/shared-account.ts';
 import { LineStates } from './line-fields.tsx';
 import { TrunkForm } from './trunk-form.tsx';
 
@@ -248,6 +250,16 @@ export default function TrunksPage(): ReactNode {
     <>
       <PageHead title={t('nav.trunks')}>{mayChange ? <PageActions /> : null}</PageHead>
       <BlockedAudioNotice />
+      {directory.trunks
+        .filter(({ id }) => mayKeepOneRegistration(snapshot.trunks.filter(({ trunkId }) => trunkId === id)))
+        .map(({ id, name }) => (
+          <Notice
+            key={id}
+            type="warning"
+            title={t('trunk.oneListed', { trunk: name ?? id })}
+            description={t('trunk.oneListedNext')}
+          />
+        ))}
       <DataTable
         rowKey="id"
         columns={columns}

@@ -96,12 +96,13 @@ spec('emergency fallback when no application answers', (it) => {
     assert.is(a.engine.counts().relayed, 1);
   });
 
-  it("finds the number in a tel URI, and sends a target's own Request-URI and Diversion to its proxy", async () => {
+  it("finds the number in a tel URI, and sends a target's own Request-URI, Diversion and Route to its proxy", async () => {
     const clock = new FakeClock();
     const target = {
       uri: 'sip:120@10.77.1.90',
       requestUri: 'sip:120@ims.example',
       diversion: '<sip:1@ims.example>',
+      route: '<sip:192.0.2.8;lr>, <sip:orig@scscf.ims.example;lr>',
     };
     const fallback = { ...tableOf(ADDRESS_B), routes: [{ users: ['999'], targets: [target] }] };
     const bench = new EngineBench({ clock, settings: { fallback } });
@@ -112,6 +113,10 @@ spec('emergency fallback when no application answers', (it) => {
     await clock.advance(2010);
     const invite = line.last('INVITE');
     assert.equal([invite.requestUri, invite.header('Diversion')], [target.requestUri, target.diversion]);
+    assert.equal(
+      invite.routes.map(({ uri }) => uri),
+      ['sip:192.0.2.8;lr', 'sip:orig@scscf.ims.example;lr'],
+    );
   });
 
   it('skips authentication for a call relayed by the partner, but not for a copied X-Relayed-For header', async () => {
