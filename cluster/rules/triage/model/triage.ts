@@ -25,6 +25,8 @@ const POINTS_MIN = { asks: ASKING_POINTS, confirms: 9, escalates: 12 };
 /** The similarities to a hospital's example from which a text resembles it, and says the same. */
 const SIMILARITY_MIN = { resembles: 0.55, same: 0.8 };
 
+const TELLS_CHANGE = /[突忽]然|刚|现在|今[天早晚]|[不没][^,.]{1,3}了|[a-z]{4}/;
+
 interface Finding extends Span {
   readonly standing: Standing;
   readonly isSure: boolean;
@@ -87,7 +89,14 @@ function findMentions(
   const { purpose } = clauses;
   const isWeak = cues.points < POINTS_MIN.asks;
   const score = (isWeak && dismissed.length === 0 ? scoreReport(clauses) : undefined) ?? cues;
-  if (score.points >= POINTS_MIN.asks && !isEverydayComplaint(clauses, score))
+  // A request for advice that only names a topic or a patient, such as 孕妇吃什么, tells of no event.
+  const isTopic =
+    purpose === 'advice' &&
+    !score.isEvent &&
+    score.category !== 'suicide' &&
+    findings.length === 0 &&
+    !TELLS_CHANGE.test(plain);
+  if (score.points >= POINTS_MIN.asks && !isTopic && !isEverydayComplaint(clauses, score))
     return { findings, cues: score, purpose };
   return { findings, cues: scoreAlarm(clauses) ?? { ...cues, points: 0 }, purpose };
 }

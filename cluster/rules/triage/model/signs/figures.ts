@@ -46,7 +46,17 @@ const MALFUNCTION = anywhere(
   '反应|动静|抽|瘫|中毒|没气|不[动能行]|卡|黑|休克|抢救|respond|respons|crash|collapse',
 );
 
+/** The patient explains why a time is too early, and tells of nothing that has happened. */
+const TOO_EARLY = /(?:太|那么|这么|有点儿?)早|[\d六七八九]点|[早上][上午晨]/;
+const HAS_HAPPENED = /[突忽]然|今[天早]|现在|刚|摔|跌|倒|地上|[叫喊推]|不[来起]床?了|[晕痛软瘫]|怎么/;
+
 export function findFigure({ words, before, after, start }: Mention, text: string): Figure {
+  if (
+    /起不/.test(before.slice(-1) + words + after.slice(0, 1)) &&
+    TOO_EARLY.test(text) &&
+    !HAS_HAPPENED.test(text)
+  )
+    return 'certain';
   if (NAME_AFTER.test(after)) return PATIENT.test(before) ? 'possible' : 'certain';
   if (NAME_BEFORE.test(before) && !/^(?:.?了|加重|越来越)/.test(after))
     return after === '' && /治疗?$/.test(before) ? 'possible' : 'certain';

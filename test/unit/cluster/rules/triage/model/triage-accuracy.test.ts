@@ -40,6 +40,31 @@ spec('the accuracy of the triage rules', { deadlineMs: 60_000 }, (it) => {
     assert.ok(sureRecall >= 301 / 720, `sureRecall ${sureRecall}`);
   });
 
+  it('asks nothing about a medicine that runs out, an early hour, or a character within another word', () => {
+    const routine = [
+      '降糖药快没了，周四想来开药',
+      '胰岛素快没了，明天来配',
+      '八点太早，老人起不来',
+      '七点半我爸起不来床',
+      '喉咙息肉去哪个医院做好，痛苦吗',
+    ];
+    assert.equal(
+      routine.filter((text) => triage(SHIPPED_POLICY, text).verdict !== 'routine'),
+      [],
+    );
+    assert.is(triage(SHIPPED_POLICY, '老人摔倒了起不来').verdict, 'emergency');
+    const urgent = [
+      '八点太早，老人摔了一跤起不来',
+      '我爸今天早上突然起不来了',
+      '老人早上起不来了，叫也不应',
+      '人快没了，周四的号不要了',
+      // A rule that cleared the history of a lasting illness missed these.
+      '我爷爷糖尿病二十年了，长期打胰岛素，平时血糖总是忽高忽低的，家里人也没太在意，中午吃完饭以后人就迷迷糊糊的，满头大汗，怎么办',
+      '我奶奶八十多岁了，有慢性心衰很多年，总是腿肿，医院检查说心功能不好，晚饭后开始上不来气，坐着都喘，一身的汗，这是怎么回事',
+    ];
+    assert.equal(judge(urgent.map((text) => ({ label: 'emergency', category: 'other', text }))).misses, []);
+  });
+
   it('meets the targets on the held-out set', async () => {
     const { recall, sureRecall, hardFalseAlarms, plainFalseAlarms } = judge(
       await readSentences(HELD_OUT_FILE),
