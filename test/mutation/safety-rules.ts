@@ -73,6 +73,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/business/patients/patient-index/patient-numbers.ts',
       'appliance/business/patients/tickets/presented-number.ts',
       'cluster/schema/his-keys.ts',
+      'cluster/rules/assistant/model/read-consent.ts',
       'cluster/rules/identity/weaker-checks.ts',
     ],
     otherTests: ['test/unit/appliance/business/channels/chat/birth-date.test.ts'],

@@ -276,6 +276,16 @@ spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
     );
   });
 
+  it('keeps the request while a code is late, and takes a typed wish for a new one', async (t) => {
+    const scene = await openChatScene(t, store);
+    const client = await askForCode(scene);
+    const code = await scene.readCode(1);
+    assert.match(await ask(client, '我还没收到验证码'), /一两分钟.*重新获取验证码/);
+    assert.match(await ask(client, code), '出生日期');
+    const other = await askForCode(scene, '13700137001');
+    assert.match(await ask(other, '没收着，能再发一遍不'), '请输入就诊人在本院登记的手机号');
+  });
+
   it('sends the code although the store fails at first', async (t) => {
     const scene = await openChatScene(t, store);
     scene.a.node.failNextWrite('INSERT INTO sms_messages');

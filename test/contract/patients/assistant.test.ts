@@ -206,19 +206,37 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
     assert.match(await undecided.say('晚一点'), /^您想约心内科哪一天/);
   });
 
-  it('hands over a patient who has no phone or gets no code', async (t) => {
+  it('hands over a patient who has no phone', async (t) => {
     const scene = await openScene(t);
-    for (const text of [
-      'I do not have a phone',
-      "I didn't get the code",
-      '没有手机',
-      '收不到验证码',
-      '手机丢了',
-    ]) {
+    for (const text of ['I do not have a phone', '没有手机', '手机丢了']) {
       const caller = new Caller(scene);
       assert.is(await caller.say('查一下我的预约'), '<identify>');
       assert.match(await caller.say(text), /^暂时无法核实身份.*<agent>/, text);
     }
+  });
+
+  it("tells a doctor's days to a caller who is not identified, however many slots they have", async (t) => {
+    const scene = await openScene(t);
+    const slots = makeSlots().filter(({ id }) => id.startsWith('CARD'));
+    scene.his.slots = slots.flatMap((slot) =>
+      Array.from({ length: 12 }, (_, at) => ({
+        ...slot,
+        id: `${slot.id}-${String(at)}`,
+        startWallMs: slot.startWallMs + at * 60_000,
+      })),
+    );
+    const reply = await new Caller(scene).say('陈明大夫周几出诊');
+    assert.match(reply, /^陈明近期这些时间有号：.*需要预约心内科吗.*<ask>$/);
+    assert.is(reply.split('上午和下午').length - 1, 7, reply);
+  });
+
+  it('moves an appointment to another clinic in one change', async (t) => {
+    const scene = await openScene(t, ['CARD-1-08']);
+    const caller = await callVerified(scene);
+    assert.match(await caller.say('把心内科改成后天下午的消化内科'), /原预约.*心内科.*改为.*14:00 消化内科/);
+    assert.match(await caller.say('好的，我老伴陪我来'), '改约成功');
+    await waitFor('the old appointment is cancelled', () => scene.his.count('cancel') === 1);
+    assert.equal(writesOf(scene), ['book GAST-2-14', 'cancel had-CARD-1-08']);
   });
 
   it('starts with the first of two requests after "both", and asks which one after a bare yes', async (t) => {

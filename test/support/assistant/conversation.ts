@@ -24,6 +24,7 @@ import { understandReply } from '#cluster/rules/assistant/model/understand-reply
 import { findAnswer, indexArticle } from '#cluster/rules/knowledge/model/find-answer.js';
 import { SAMPLE_ARTICLES } from '#cluster/rules/knowledge/model/sample-articles.js';
 import { triage } from '#cluster/rules/triage/model/triage.js';
+import { CLINICS } from '#ops/tooling/lab/his/demo-schedule.js';
 import { readings } from '../readings.js';
 import { SHIPPED_POLICY } from '../triage/triage-model.js';
 
@@ -54,47 +55,65 @@ export function visitOf(clinic: string, date: string, time: string, doctor: stri
   };
 }
 
-const SLOTS = listDays([TODAY, '2027-01-15'])
-  .filter((day) => weekdayOf(day) < 5)
-  .flatMap((day) =>
-    TIMES.filter((time) => day > TODAY || time > '10:00').flatMap((time) =>
-      Object.entries(DOCTORS).flatMap(([clinic, names]) =>
-        names.map((name) => visitOf(clinic, day, time, name)),
-      ),
-    ),
-  );
-const WORLD: World = {
-  today: TODAY,
-  clinics: Object.entries(DOCTORS).flatMap(([name, doctors]) => {
-    const department = { code: name, name };
-    return [{ department }, ...doctors.map((doctor) => ({ department, doctor }))];
-  }),
-  services: ['book', 'move', 'cancel', 'appointments', 'report'],
-  isKeysOnly: false,
-};
-const ROWS = proposeRows(
-  [],
-  Object.keys(DOCTORS).map((name) => ({ code: name, name, departments: [] })),
-);
-const POLICY = policyOf(ROWS, readings);
 const ARTICLES = SAMPLE_ARTICLES.map(indexArticle);
-const READERS: Readers = {
-  readByRules: (text, context) => understandReply(text, context, POLICY),
-  async readByModels(text, context) {
-    if (context.open !== 'other') return undefined;
-    const first = understandReply(text, context, POLICY);
-    return mayAskAboutRules(text, first) ? preferArticle(first, findAnswer(text, ARTICLES, {})) : first;
-  },
-  findOffers: async ({ matches }) =>
-    offersOf(
-      ROWS,
-      matches.map(({ code }) => code),
-    ),
-};
+
+/** @param clinics One for each doctor, with the times of every workday. */
+function hospitalOf(clinics: readonly { name: string; doctor: string; times: readonly string[] }[]) {
+  const names = [...new Set(clinics.map(({ name }) => name))];
+  const slots = listDays([TODAY, '2027-01-15'])
+    .filter((day) => weekdayOf(day) < 5)
+    .flatMap((day) =>
+      clinics.flatMap(({ name, doctor, times }) =>
+        times.filter((time) => day > TODAY || time > '10:00').map((time) => visitOf(name, day, time, doctor)),
+      ),
+    )
+    .toSorted((a, b) => (a.date + a.time).localeCompare(b.date + b.time));
+  const world: World = {
+    today: TODAY,
+    clinics: [
+      ...names.map((name) => ({ department: { code: name, name } })),
+      ...clinics.map(({ name, doctor }) => ({ department: { code: name, name }, doctor })),
+    ],
+    services: ['book', 'move', 'cancel', 'appointments', 'report'],
+    isKeysOnly: false,
+  };
+  const rows = proposeRows(
+    [],
+    names.map((name) => ({ code: name, name, departments: [] })),
+  );
+  const policy = policyOf(rows, readings);
+  const readers: Readers = {
+    readByRules: (text, context) => understandReply(text, context, policy),
+    async readByModels(text, context) {
+      if (context.open !== 'other') return undefined;
+      const first = understandReply(text, context, policy);
+      return mayAskAboutRules(text, first) ? preferArticle(first, findAnswer(text, ARTICLES, {})) : first;
+    },
+    findOffers: async ({ matches }) =>
+      offersOf(
+        rows,
+        matches.map(({ code }) => code),
+      ),
+  };
+  return { slots, world, readers };
+}
+
+const TWO_DOCTORS_EACH = hospitalOf(
+  Object.entries(DOCTORS).flatMap(([name, doctors]) =>
+    doctors.map((doctor) => ({ name, doctor, times: TIMES })),
+  ),
+);
+export const DEMO_HOSPITAL = hospitalOf(
+  CLINICS.map(({ name, doctor, times }) => ({
+    name,
+    doctor: doctor.join(''),
+    times: times.map((time) => `${time.slice(0, 2)}:${time.slice(2)}`),
+  })),
+);
 
 export class Conversation {
-  state = openDialogue('dialogue', WORLD);
-  slots = SLOTS;
+  state: DialogueState;
+  slots: readonly Visit[];
   appointments: readonly Visit[];
   reports: Extract<Result, { kind: 'reports' }>['reports'] = [];
   /** Without it, the test answers the identity check with `send`. */
@@ -103,9 +122,15 @@ export class Conversation {
   urgencyQuestions = 0;
   readonly writes: Proposal[] = [];
   readonly transcript: string[] = [];
+  readonly #world: World;
+  readonly #readers: Readers;
   #isVerified = false;
 
-  constructor(appointments: readonly Visit[] = []) {
+  constructor(appointments: readonly Visit[] = [], { slots, world, readers } = TWO_DOCTORS_EACH) {
+    this.state = openDialogue('dialogue', world);
+    this.slots = slots;
+    this.#world = world;
+    this.#readers = readers;
     this.appointments = appointments;
   }
 
@@ -115,16 +140,18 @@ export class Conversation {
     const { verdict } = triage(SHIPPED_POLICY, text);
     if (verdict === 'emergency') return this.send({ kind: 'choice', id: 'emergency', isEarly: false });
     if (verdict === 'unsure') this.urgencyQuestions += 1;
-    return this.send(await readUtterance({ text, language: 'zh', isEarly }, this.state, WORLD, READERS));
+    return this.send(
+      await readUtterance({ text, language: 'zh', isEarly }, this.state, this.#world, this.#readers),
+    );
   }
 
   send(input: Input): string {
     this.#isVerified ||= input.kind === 'identified';
-    let { state, effect } = advance(this.state, input, WORLD);
-    while (effect !== undefined) ({ state, effect } = settle(state, this.#execute(effect), WORLD));
+    let { state, effect } = advance(this.state, input, this.#world);
+    while (effect !== undefined) ({ state, effect } = settle(state, this.#execute(effect), this.#world));
     this.state = JSON.parse(JSON.stringify(state)) as DialogueState;
     const { step } = state.question;
-    const labels = listExpectedReplies(state, WORLD, 'zh').map((label) => `[${label}]`);
+    const labels = listExpectedReplies(state, this.#world, 'zh').map((label) => `[${label}]`);
     const reply = [...state.said.map((line) => writeLine(line, 'zh')), ...labels, `<${step}>`]
       .join('')
       .replaceAll('\n', '');
@@ -139,7 +166,7 @@ export class Conversation {
           ? { kind: 'patient', patient: { ref: 'P1', name: '王珅' } }
           : { kind: 'needsIdentity' };
       case 'findSlots': {
-        const { clinics, doctor, windows } = effect.query;
+        const { clinics, doctor, windows, isOverview } = effect.query;
         const isWanted = ({ date, time, endTime }: Visit): boolean =>
           windows.some(
             ({ day, minutes }) =>
@@ -149,7 +176,11 @@ export class Conversation {
           (one) =>
             clinics.includes(one.clinic!.code) && one.doctor === (doctor ?? one.doctor) && isWanted(one),
         );
-        return { kind: 'slots', slots: slots.slice(0, FOUND_MAX), isWidened: effect.isWidened };
+        const halfOf = ({ date, time }: Visit): string => date + String(time < '12:00');
+        const found = isOverview
+          ? slots.filter((one) => slots.find((other) => halfOf(other) === halfOf(one)) === one)
+          : slots;
+        return { kind: 'slots', slots: found.slice(0, FOUND_MAX), isWidened: effect.isWidened };
       }
       case 'listAppointments':
         return { kind: 'appointments', appointments: this.appointments, isStale: false };

@@ -29,7 +29,7 @@ interface Script {
   readonly expect: { readonly writes: readonly ExpectedWrite[]; readonly tells: readonly string[] };
 }
 
-interface Score {
+export interface Score {
   readonly id: string;
   readonly isCompleted: boolean;
   /** Completed with no failure, no question about urgency or the patient, and no reply that had to be given twice. */

@@ -1,6 +1,6 @@
 /** Connects a chat to the assistant: passes each message to the dialogue or to the identity check, and writes the reply. */
 import type { Conversation, ConversationLanguage, MessageBody } from '#cluster/contracts/conversations.js';
-import { TEMPLATES } from '#cluster/rules/speech/model/assistant-templates.js';
+import { TEMPLATES, type Template } from '#cluster/rules/speech/model/assistant-templates.js';
 import type { ChatSettings } from '#cluster/schema/chat.js';
 import type { CodeRequest } from '../../base/sms-port.js';
 import type {
@@ -54,7 +54,10 @@ interface Parts {
 
 export const IDLE: BotState = { step: 'idle' };
 const RESTART = 'newCode';
+const ASKS_NEW_CODE =
+  /^(?!.*(?:\d{6}|[不别][用要]?[重再])).*(?:重新?[发获]|再发|再来一|\bresend|send.{0,12} again|new code)/is;
 const GREETING_CHOICES = 3;
+const LISTED: readonly Template[] = ['item', 'dayMorning', 'dayAfternoon', 'dayWhole'];
 const PROMPTS = { phone: 'askPhone', code: 'askCode', birthDate: 'askBirthDate' } as const;
 
 export function replyIdOf(messageId: string): string {
@@ -116,7 +119,8 @@ export class Bot {
     const { state, text, choice, language } = input;
     const { dialogue } = state;
     const identity = findIdentityStep(state);
-    if (identity !== undefined && choice === RESTART)
+    const wantsNewCode = identity?.step === 'code' && choice === undefined && ASKS_NEW_CODE.test(text);
+    if (identity !== undefined && (choice === RESTART || wantsNewCode))
       return { reply: askProof(language, { step: 'phone' }, 'askPhone'), state: { step: 'phone', dialogue } };
     const digits =
       choice === undefined ? identity && this.#parts.identity.findAnswer(identity, text) : undefined;
@@ -162,7 +166,9 @@ export class Bot {
       input,
       ...(state.dialogue !== undefined && { state: state.dialogue }),
     });
-    const said = lines.map((line) => `${line.template === 'item' ? '• ' : ''}${writeLine(line, language)}`);
+    const said = lines.map(
+      (line) => `${LISTED.includes(line.template) ? '• ' : ''}${writeLine(line, language)}`,
+    );
     if (next.kind === 'identify' || next.kind === 'code') {
       const identity = pending ?? { step: 'phone' };
       const prompt = askProof(language, identity, PROMPTS[identity.step]);

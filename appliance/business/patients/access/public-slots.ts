@@ -2,17 +2,20 @@
  * Finds free slots for people who have not been identified. Anyone can open a chat, so equal searches share one answer, and
  * each channel has a budget of searches. A verified patient is served beyond it (docs/adr/0111).
  */
-import { periodOf, wallMsOf } from '#cluster/base/calendar.js';
+import { dayOf, periodOf, wallMsOf } from '#cluster/base/calendar.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { Referenced } from '#cluster/contracts/business.js';
 import type { Clinic } from '#cluster/contracts/desk.js';
 import type { Slot } from '#cluster/contracts/patient.js';
 import { isDueBetween } from '#cluster/rules/appointments/model/visit-time.js';
+import { NOON } from '#cluster/rules/assistant/model/time-ranges.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { HisParts } from '../his/feature.js';
 
 interface Search {
   readonly doctor: string | undefined;
+  /** Only the first slot of each morning and afternoon is wanted. */
+  readonly isOverview?: true;
   /** In the order of time, with the minutes since midnight. The end is excluded. */
   readonly windows: readonly { readonly day: string; readonly minutes: readonly [number, number] }[];
 }
@@ -90,7 +93,7 @@ export class PublicSlots {
     return true;
   }
 
-  async #search(departmentCode: string, { doctor, windows }: Search): Promise<readonly Slot[]> {
+  async #search(departmentCode: string, { doctor, windows, isOverview }: Search): Promise<readonly Slot[]> {
     const { timeZone } = this.#context;
     const at = (day: string, minutes: number): number =>
       wallMsOf(Date.parse(day) + minutes * MINUTE_MS, timeZone);
@@ -98,9 +101,16 @@ export class PublicSlots {
     const [fromWallMs, lastDay] = [spans[0]?.[0], windows.at(-1)?.day];
     if (fromWallMs === undefined || lastDay === undefined) return [];
     const query = { departmentCode, fromWallMs, toWallMs: periodOf([lastDay, lastDay], timeZone).to };
+    const halves = new Set<string>();
+    const opensHalfDay = ({ startWallMs }: Slot): boolean => {
+      const day = dayOf(startWallMs, timeZone);
+      const half = `${day} ${String(startWallMs < at(day, NOON))}`;
+      return !halves.has(half) && halves.add(half).has(half);
+    };
     const { slots } = await this.#his.slots.find(
       { ...query, ...(doctor !== undefined && { doctor }) },
-      (slot) => spans.some(([from, to]) => isDueBetween(slot, from, to)),
+      (slot) =>
+        spans.some(([from, to]) => isDueBetween(slot, from, to)) && (!isOverview || opensHalfDay(slot)),
     );
     return slots;
   }

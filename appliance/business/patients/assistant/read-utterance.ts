@@ -27,11 +27,17 @@ function findNamedClinic(text: string, { clinics }: World): readonly Place[] {
 }
 
 /** At a read-back, 对，我是王珅 says no more than 对，本人. */
-function withoutOwnName(text: string, { question, task }: DialogueState): string {
+function withoutOwnName(text: string, { question, task, isForOther }: DialogueState): string {
   const name = question.step === 'confirm' ? task?.patient?.name : undefined;
   return text
     .split(/(?<=[\p{P}\s])/u)
-    .map((clause) => (clause.replaceAll(/^我?就?[是叫]|[\p{P}\s]$/gu, '') === name ? '本人，' : clause))
+    .map((clause) =>
+      clause.replaceAll(/^我?就?[是叫]|[\p{P}\s]$/gu, '') === name
+        ? isForOther
+          ? '是她，'
+          : '本人，'
+        : clause,
+    )
     .join('');
 }
 
@@ -89,9 +95,10 @@ export async function readUtterance(
       words,
       readers.readByRules(words, { today: world.today, doctors: context.doctors ?? [], open: 'other' }),
     );
-  const { alsoText, alsoIntent, ownText = text } = heard.understanding;
+  const { alsoText, alsoIntent, ownText = text, newClinicText } = heard.understanding;
   return {
     ...heard,
+    ...(newClinicText !== undefined && { newPlaces: (await readAlone(newClinicText)).places.slice(0, 1) }),
     ...(alsoText !== undefined && { also: await readAlone(alsoText) }),
     ...(alsoIntent !== undefined && { first: await readAlone(ownText) }),
     kind: 'utterance',

@@ -126,7 +126,7 @@ export const CONCEPTS: Readonly<Record<string, RegExp>> = {
     anyWord('what should i do|serious'),
   ),
   connect: pattern(
-    '转(?![氨院诊移账])|接(?![种受着孩])|连线|连(?:一下|到)|联系|[打拨]给|通个?话|[跟和][^,]{1,8}[说讲聊]',
+    '(?<!好)转(?![氨院诊移账])|接(?![种受着孩])|连线|连(?:一下|到)|联系|[打拨]给|通个?话|[跟和][^,]{1,8}[说讲聊]',
     anyWord('transfer|through to|connect|speak|talk|reach'),
   ),
   seek: pattern('找|叫|喊', anyWord('get me')),

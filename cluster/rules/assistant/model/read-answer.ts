@@ -1,6 +1,6 @@
 /**
- * Reads a yes, a no, or a remark about the conversation itself. A yes causes a write, so the whole utterance must consist of
- * known words of agreement: any other word, such as 但是 or 吗, makes it no answer. Homophones do not count.
+ * Reads a yes, a no, or a remark about the conversation itself. A yes causes a write, so it must consist of known words of
+ * agreement: any other word, such as 但是 or 吗, makes it none. Homophones do not count. read-consent.ts allows further clauses.
  */
 import { anyOf, anyWord, pattern } from './patterns.js';
 import type { Understanding, UnderstandingContext } from './understanding.js';
@@ -39,7 +39,7 @@ const AGREEMENT = anyOf(
   ),
 );
 const COURTESY = anyOf(
-  '(?:非常|太)?[谢多感]谢(?:[你您]们?|医生|大夫)?了?|谢[了啦]|(?<!是)(?:同志|师傅|美女|帅哥|小?助手)|(?<=[谢烦苦][你您]?[了啊]?,?)(?:老师|护士|医生|大夫|姑娘|小伙子|小姐姐)|(?:麻烦|辛苦|拜托|有劳|劳驾|费心)(?:[你您]们?)?了?|[ ,]|[嗯恩啊呀哦噢哎诶呃额啦哈呗哟喔亲]|那|就(?=[^,])|都|也(?=[行好可成])',
+  '(?:非常|太)?[谢多感]谢(?:[你您]们?|医生|大夫)?了?|谢[了啦]|(?<!是)(?:同志|师傅|美女|帅哥|小?助手)|(?<=[谢烦苦][你您]?[了啊]?,?)(?:老师|护士|医生|大夫|姑娘|小伙子|小姐姐)|(?:麻烦|辛苦|拜托|有劳|劳驾|费心)(?:[你您]们?)?了?|[ ,]|[嗯恩啊呀哦噢哎诶呃额啦哈呗哟喔亲]|那|就(?=[^,])|都(?=[^,])|也(?=[行好可成])',
   anyWord('please|thanks(?: a lot)?|thank you(?: (?:very|so) much)?|thx|cheers|oh|um|uh|well'),
 );
 /** These may accompany a yes, but are none: the subject of 没错, who the patient is, and that the patient has checked. */
@@ -48,7 +48,7 @@ const SUPPORT = anyOf(
   '(?:就诊人)?就?是?给?(?:我?本人|我?自己)(?:看病?|就诊|(?<=本人)[去来]|[挂约]?的)?|(?:就诊人)?就?是我(?:看|的)?(?=,|$|没错)|我觉得',
   '我?(?:已经?)?(?:核对|看|想|考虑)(?:过|好|清楚)了?|核对(?=无误)|我?(?:知道|明白|记住|记下)了|了解|收到',
   '(?<=问题|错|合适)的|[帮给]我(?=确[认定])|先(?=[约挂订定][上这下])|没事(?=,)|没关系|不管了|无所谓|(?:就是|是)?给我[挂约]的',
-  '(?:赶紧|尽快|快点儿?|抓紧)的?吧?|(?<=@)见|我(?=就|要这)|要这个号?|这[样个]吧|(?:看着|看起来|听起来)(?=[没不挺可行])|没有?(?:别的|其他的?)(?:问题|事)了',
+  '(?:赶紧|尽快|快点儿?|抓紧)的?吧?|(?<=@)见|我(?=就|要这)|要这个号?|这[样个]吧|就是?[他她][了吧]?(?=,|$)|(?:看着|看起来|听起来)(?=[没不挺可行])|没有?(?:别的|其他的?)(?:问题|事)了',
   anyWord(
     '(?:thats|its|this is|that is) (?:for )?me|for (?:me|myself)|and|then|got it|i see|im(?= sure)|(?:at|on|with)(?= [@&])|(?<=[@&] )is',
   ),
@@ -85,13 +85,16 @@ const INSTRUCTIONS = {
   ),
 };
 const VERBS = {
-  book: '(?:我?要|请)?(?:预约|挂号|[约挂]|定下)|\\bbook\\b',
+  book: '(?:我?要|请)?(?:预约|挂号|[约挂]|定下|办理)|\\bbook\\b',
   move: '改约|改期|改',
   cancel: '(?:我?要|请)?(?:取消(?:预约|了)?|退号|退了?)|\\bcancel\\b',
 };
 /** 对了 starts another subject, 是吧 asks, and 好了 and 行了 may mean "enough". Words that end a turn early are no consent. */
 const DOUBT =
   /[?¿❓❔]|那$|请确[认定]$|^那?(?:[好行]{3,}|是是是)了|[好行对是]是[好行对]|可以是可以|就是,?$|自己[挂约办改退取](?!的)|(?<!我)挂了|[改换挪调]一下[这那]|[这那]个,?$(?<=(?:^|,)..,?)/;
+
+/** Two different syllables of agreement without a pause are another word, such as 中行 or 行好. */
+const COMPOUND = /(?:^|,)(?!(.)\1)[中成行对好是妥可][中成行对好是妥](?:,|$)/;
 
 /** Before a cancellation, these words mean that the appointment is to stay. */
 const ACCEPTS_TIME =
@@ -127,18 +130,23 @@ const GREETING = anyOf(
 );
 const THANKS = `[谢多感]谢[你您]?们?了?|${anyWord('thanks|thank you')}`;
 
+function paddingOf(confirming: keyof typeof VERBS): string {
+  const reason = confirming === 'cancel' ? WILL_NOT_COME : WILL_COME;
+  // In a move, the same words withdraw the request.
+  const settled = confirming === 'book' ? '不用?再?[改换变]了|' : '';
+  // The bare verb is padding, and only at the end: 对，取消.
+  return `${settled}${reason}|${SUPPORT}|${COURTESY}|是(?=[@&#])|(?:${VERBS[confirming]})(?=,?$|,?谢)`;
+}
+
 /** @param text It may be a skeleton, whose values then still have to be compared with the read-back. */
 export function isAgreement(text: string, confirming: UnderstandingContext['confirming']): boolean {
-  if (DOUBT.test(text) || (confirming === 'cancel' && ACCEPTS_TIME.test(text))) return false;
+  if (DOUBT.test(text) || COMPOUND.test(text) || (confirming === 'cancel' && ACCEPTS_TIME.test(text)))
+    return false;
   if (confirming === undefined) return !/本人|自己/.test(text) && consistsOf(text, AGREEMENT, COURTESY);
-  const reason = confirming === 'cancel' ? WILL_NOT_COME : WILL_COME;
-  // The bare verb is padding, and only at the end: 对，取消.
-  return consistsOf(
-    text,
-    `${INSTRUCTIONS[confirming]}|(?!是[我本自给@&#])${AGREEMENT}`,
-    // In a move, the same words withdraw the request.
-    `${confirming === 'book' ? '不用?再?[改换变]了|' : ''}${reason}|${SUPPORT}|${COURTESY}|是(?=[@&#])|(?:${VERBS[confirming]})(?=,?$|,?谢)`,
-  );
+  // A recogniser puts commas within a phrase too: 确认,办理. After a negation, a comma changes the meaning.
+  const spellings = /[不没别]/.test(text) ? [text] : [text, text.replaceAll(/(?<=[\u4e00-\u9fff]),/g, '')];
+  const essential = `${INSTRUCTIONS[confirming]}|(?!是[我本自给@&#])${AGREEMENT}`;
+  return spellings.some((one) => !DOUBT.test(one) && consistsOf(one, essential, paddingOf(confirming)));
 }
 
 /** @param text A result of `cleanText`. */

@@ -5,6 +5,8 @@ import type { Aside } from './understanding.js';
 
 const ASKS = pattern(
   '[吗?]|(?<![那这要])么[啊呀,]?$|什么|怎[么样]|如何|多[少久长大远]|哪|谁|(?<![这那好过前十])几|是否|能否|可否|(?<![不没])([^不没])[不没]\\1|是[^,]{1,6}还是|[^,不]{2}[不没][啊呀]?,?$|(?:不用|不会|不需要)[^,]{2,8}吧|[^,][是对]吧|(?:问|咨询|了解)一?下[^,]{2,8}的(?:事|问题)|^那?[^,我在着]{2,6}呢,?$|[男女]的[男女]的',
+  // A supposition asks too: 可以刷医保卡吧.
+  '^[^,@#&就]{0,4}(?:可以|能|应该|也是|得|需要)(?!可以|没问题|就|了)[^,@#&挂约办定改退取]{2,10}吧|(?:不(?:影响|耽误|[收扣算])|(?<![一开等])会)[^,@]{1,8}吧',
   '^ ?(?:(?:and|but|so|also) )?(?:wh(?:at|ere|en|o|y|ich)s?|hows?|(?:can|could|do|does|is|are|should|will|would) (?:i|you|we|it|there|the|that|this|my))\\b',
 );
 /** An interrogative that asks nothing (哪天都行), or only asks for agreement (对吧？). */

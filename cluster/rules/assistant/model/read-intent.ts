@@ -4,6 +4,7 @@
  */
 import trained from '#intent-weights' with { type: 'json' };
 import type { Readings } from '../../triage/model/read-tokens.js';
+import { CONCEPTS } from './concepts.js';
 import { DISCLAIMED, featuresOf } from './intent-features.js';
 import { predict, softmax, unpackWeights, type Weights } from './softmax.js';
 import { INTENTS, type Guidance, type Intent, type IntentOdds } from './understanding.js';
@@ -16,6 +17,14 @@ const ASKS_DEPARTMENT = /[挂看去找是](?:什么|哪一?个?)科|\b(?:which|w
 /** A day and a department suggest a new visit, unless they describe an existing one. */
 const NAMES_APPOINTMENT = /取消|退|改|那个|的预约|[挂约]的|\b(?:my|the) [a-z ]{0,24}(?:appointment|booking)/;
 const ASKS_AGENT = /[转接找要]个?(?:一下|到)?(?:人工(?![流关晶授耳智髋膝心瓣])|真人)/;
+/** A prescription needs a visit. */
+const WANTS_PRESCRIPTION =
+  /(?:[想要来去得需再]|帮我|给我|找[^,]{1,4})(?:[^,不没]{0,4})(?:[开配续][点些个一下张]{0,2}(?:[^,的了]{0,5}[药方盒瓶]|,|$)|复[诊查])|(?:[吃用喝]完|没有?|不多)了|不够|见底|续个?方|\b(?:refill|renew\w*|repeat prescription|(?:run(?:ning)?|ran) out)\b/;
+const MISTAKEN_FOR_RENEWAL: readonly Intent[] = ['medication', 'guide', 'transfer', 'question', 'other'];
+const ASKS = /[吗么呢哪几?]|多[少久]|如何|是否|([^不])不\1|[不没],?$|\b(?:how|where|can)\b/;
+/** A question on how, whether or with what effect a medicine is taken. Which one to take is for a doctor to say. */
+const ASKS_ABOUT_TAKING =
+  /药师|药房|[用问]药|药[^,]{0,3}(?:问题|的事)|过敏|副作用|不良反应|[剂用药]量|用法|正常[吗么不]|(?:怎[么样]|如何|能|可以|[用要]不[用要]|需要|该|还|继续|一[起块]|同时)[^,什哪]{0,5}[吃服喝用停抹涂滴打减加换](?![点些]?(?:什么|哪))|[吃服喝用停抹涂滴打](?:几|多[少久长])|[漏忘多错][了记]?[吃服]|[吃服][错多]|药[^,]{0,6}(?:有关|引起|影响|区别|作用)/;
 /** Below this score a specialty is only a hint, such as a part of the body. */
 const SPECIALTY_SCORE_MIN = 0.4;
 
@@ -34,6 +43,26 @@ export interface Findings {
   readonly wantsDay?: boolean;
   /** The odds according to the encoder. */
   readonly encoder?: IntentOdds | undefined;
+}
+
+/** The pharmacy ends the dialogue, so it gets only questions. A renewal or a complaint that mentions a medicine needs a doctor. */
+function findVisitForMedicine(
+  text: string,
+  intent: Intent,
+  hasComplaint: boolean,
+  wantsDay: boolean,
+): Intent | undefined {
+  const isRenewal =
+    (intent === 'medication' || CONCEPTS['medicine']?.test(text) === true || /续个?方/.test(text)) &&
+    WANTS_PRESCRIPTION.test(text);
+  const isAboutTaking = ASKS_ABOUT_TAKING.test(text);
+  const asks = ASKS.test(text);
+  if (isRenewal && MISTAKEN_FOR_RENEWAL.includes(intent) && (wantsDay || !(asks || isAboutTaking)))
+    return 'book';
+  const isEnglish = !/\p{Script=Han}/u.test(text);
+  return intent === 'medication' && !isEnglish && !isAboutTaking && (hasComplaint || !asks)
+    ? 'guide'
+    : undefined;
 }
 
 /** @param text A result of `respell`. */
@@ -62,5 +91,7 @@ export function decideIntent(
     ),
   );
   const highest = Math.max(...combined);
-  return { intent: INTENTS[combined.indexOf(highest)] ?? 'other', odds: highest };
+  const intent = INTENTS[combined.indexOf(highest)] ?? 'other';
+  const visit = findVisitForMedicine(text, intent, best !== undefined, wantsDay === true);
+  return visit === undefined ? { intent, odds: highest } : { intent: visit, odds: Math.max(highest, 0.5) };
 }

@@ -50,3 +50,55 @@ export function readPatient(text: string): Understanding['patient'] {
   if (OTHER.test(text.replaceAll(BYSTANDER, ''))) return 'other';
   return OWN_RECORD.test(text) ? 'self' : undefined;
 }
+
+/** The first word of each line stands for the others. */
+const SYNONYMS = [
+  '妈 妈妈 母亲 老娘 娘 mother mum mom',
+  '爸 爸爸 父亲 爹 father dad',
+  '女儿 闺女 daughter',
+  '儿子 son',
+  '孩子 小孩 小孩儿 娃 娃娃 宝宝 小朋友 child kid baby',
+  '老伴 老伴儿 爱人',
+  '老公 丈夫 先生 husband',
+  '老婆 妻子 太太 媳妇 媳妇儿 wife',
+  '老人 老人家',
+].map((line) => line.split(' '));
+/** A general word, and the relatives whom it may mean. */
+const GENERAL: Readonly<Record<string, readonly string[]>> = {
+  孩子: ['女儿', '儿子', '孙子', '孙女', '外孙', '外孙女'],
+  老伴: ['老公', '老婆'],
+  老人: ['妈', '爸', '爷爷', '奶奶', '外公', '外婆', '姥姥', '姥爷', '公公', '婆婆'],
+};
+const MENTION = new RegExp(`(?:[我俺]们?[家的]?|\\bmy )?(${RELATIVE}|${ENGLISH_RELATIVE})`, 'g');
+/** After these verbs, the pronoun means the doctor. */
+const PRONOUN = /(?<![其要找看挂换约])[他她](?![们人])/g;
+
+function kinOf(word: string): string {
+  return SYNONYMS.find((words) => words.includes(word))?.[0] ?? word;
+}
+
+export function readRelative(text: string): string | undefined {
+  const [, word] = Array.from(text.replaceAll(BYSTANDER, '').matchAll(MENTION)).at(-1) ?? [];
+  return word && kinOf(word);
+}
+
+/**
+ * Rewrites a reply as the family member whom the request is for would say it, so that 没错，是我女儿 names no new patient.
+ * @param relative Undefined if the writer has not said who it is. Only a pronoun then means that patient.
+ */
+export function inPatientsWords(text: string, relative: string | undefined): string {
+  const isSame = (kin: string): boolean =>
+    kin === relative ||
+    GENERAL[kin]?.includes(relative ?? '') === true ||
+    GENERAL[relative ?? '']?.includes(kin) === true;
+  return text
+    .replaceAll(MENTION, (whole, word: string, at: number) => {
+      // 他爸 and 小女儿 are other people than 爸 and 女儿.
+      if (!isSame(kinOf(word)) || /[他她大小二个的]$/.test(text.slice(0, at))) return whole;
+      const isNamed = /^(?:看病?|[看挂约]的)(?:,|$)/.test(text.slice(at + whole.length));
+      return /^[a-z]/.test(word) ? 'me' : isNamed ? '我本人' : '我';
+    })
+    .replaceAll(PRONOUN, (pronoun, at: number, all: string) =>
+      all.slice(at + 1).search(MENTION) === 0 ? pronoun : '我',
+    );
+}

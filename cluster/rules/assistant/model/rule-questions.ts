@@ -21,10 +21,11 @@ const MISTAKEN: readonly Intent[] = [
 /** Returns whether the articles should be searched for a text that was understood as something else. */
 export function mayAskAboutRules(
   text: string,
-  { intent, alsoIntent, answer, choice, wish, guidance }: Understanding,
+  { intent, alsoIntent, answer, choice, wish, guidance, asksDays, doctors }: Understanding,
 ): boolean {
   // The free slots answer 周六能看牙吗 better than the opening hours do.
   if (intent === 'book' && wish?.wanted[0]?.from !== undefined && guidance.matches.length > 0) return false;
+  if (intent === 'book' && (asksDays ?? doctors) !== undefined) return false;
   const isReply = answer !== undefined || choice !== undefined;
   return MISTAKEN.includes(intent) && alsoIntent === undefined && !isReply && isWordedAsQuestion(text);
 }

@@ -9,7 +9,9 @@ import { anyWord, pattern, replaceSpans } from './patterns.js';
 import { isAgreement, readControl } from './read-answer.js';
 import { findTopic, HYPOTHESIS, isAside, isQuestion } from './read-aside.js';
 import { findPosition } from './read-choice.js';
+import { isConsent, isRemark, type ConsentClause } from './read-consent.js';
 import { findDoctors } from './read-doctors.js';
+import { inPatientsWords, readPatient, readRelative } from './read-patient.js';
 import {
   ABOUT_PATIENT,
   listStatedRequests,
@@ -19,6 +21,8 @@ import {
   readRepair,
   readUnnamedValues,
 } from './read-repair.js';
+import { listUnmetWishes } from './read-unmet.js';
+import { asksForDays, findNewClinic, hasNoRoomForName, isReason, readNotice } from './read-visit.js';
 import { findShiftDays } from './read-when.js';
 import { readWish } from './read-wish.js';
 import { cleanText, respell } from './respell.js';
@@ -26,7 +30,7 @@ import { findSecondRequest, understand, withoutUndefined } from './understand.js
 import type { Intent, IntentOdds, Understanding, UnderstandingContext, Wish } from './understanding.js';
 import { PET_NAME } from './unknown-words.js';
 
-interface Clause {
+interface Clause extends ConsentClause {
   readonly text: string;
   /** Respelt, with one name for every doctor. */
   readonly respelt: string;
@@ -53,6 +57,14 @@ const ENGAGEMENT = pattern(
 );
 const ASSENT = /[就对好行确嗯a-z]|是的|可以|没错|没问题/;
 const VISIT_ON_DAY = /@[^,不没]{0,3}(?:(?:能|可以|想)[去来]?看|有没?有?号)/;
+/** A patient who says this and asks how wants the booking itself. */
+const WANTS_VISIT =
+  /[想要](?:去|来)?(?:看个?(?:病|医生|大夫|#)|挂个?[号#]|预约),.{0,4}怎么(?:预?约|挂|弄|办|操作)/;
+const HOLDS_CLINIC = /(?:[出坐]不?[出坐]?诊|上不?上?班|有没?有?门诊|在不在|在)[吗么不?]?[啊呀?,]*$/;
+/** The patient says when to arrive or set out, which is no wish for another slot. */
+const ARRIVAL = /@(?:左右|[之以]?前)?就?(?:到|出[门发])/;
+const STATEMENT =
+  /^[那哦嗯啊]?(?:[我他她]|到[时了]|上次|医保卡|家里|孩子|老伴|[儿孙]子|女儿)[^,]{3}|^(?:i|im|ill|my) \w+ \w/;
 const SHIFT_MINUTES = /(?:(早|提前|往前.?)|晚|迟|[往推延]后.?)个?([半一两12])个?(?:小时|钟头)(?![到来去取])/;
 /** Where the later part of a half day begins, in minutes. */
 const LATE = { morning: 600, afternoon: 930, evening: 1140 };
@@ -65,15 +77,16 @@ const VAGUE_HOURS = [
   [NOT_LATE, [16 * 60, 24 * 60]],
 ] as const;
 
-function join(clauses: readonly Clause[], form: keyof Clause): string {
+function join(clauses: readonly Clause[], form: 'text' | 'respelt' | 'skeleton'): string {
   return clauses.map((one) => one[form]).join('');
 }
 
 function splitClauses(
   written: string,
-  { today, doctors = [] }: UnderstandingContext,
-  { readings }: GuidancePolicy,
+  { today, doctors = [], confirming }: UnderstandingContext,
+  policy: GuidancePolicy,
 ): readonly Clause[] {
+  const { readings } = policy;
   // Many people type a space for a comma.
   const cleaned = cleanText(
     written.replaceAll(/(?<=\p{Script=Han}{2}) (?=\p{Script=Han}{2})/gu, ','),
@@ -92,12 +105,20 @@ function splitClauses(
       const skeleton = replaceSpans(respelt, findTimes(respelt, today), '@')
         .replaceAll('王医生', '&')
         .replaceAll(DEPARTMENT, '#');
-      return { text, respelt, skeleton };
+      const isComplaint = confirming !== undefined && guide(respelt, policy).matches[0]?.isNamed === false;
+      return { text, respelt, skeleton, isComplaint };
     });
 }
 
+function isSeekingSlot({ open, isChoosingTime }: UnderstandingContext): boolean {
+  return open === 'other' || open === 'guide' || isChoosingTime === true;
+}
+
 /** Divides an utterance into its answer, a side question and a further request. */
-function divide(clauses: readonly Clause[], context: UnderstandingContext) {
+function divide(
+  clauses: readonly Clause[],
+  context: UnderstandingContext,
+): Readonly<Record<'answer' | 'aside' | 'further', readonly Clause[]>> {
   const isFirst = context.open === 'other';
   const at = clauses.findIndex(({ skeleton }, index) => {
     const isNew = (intent: Intent): boolean =>
@@ -111,7 +132,9 @@ function divide(clauses: readonly Clause[], context: UnderstandingContext) {
   const own = at < 0 ? clauses : clauses.slice(0, at);
   const asks = own.map(
     ({ text, skeleton }, index) =>
-      isAside(skeleton, own[index - 1]?.skeleton) && readControl(text, context) === undefined,
+      isAside(skeleton, own[index - 1]?.skeleton) &&
+      readControl(text, context) === undefined &&
+      !(isSeekingSlot(context) && (asksForDays(skeleton) || listUnmetWishes(skeleton).length > 0)),
   );
   const aside = own.filter(
     ({ skeleton }, index) => asks[index] === true || (asks[index + 1] === true && HYPOTHESIS.test(skeleton)),
@@ -133,8 +156,26 @@ function decideRequest(
 ): Pick<Understanding, 'intent' | 'isGuess'> {
   const skeleton = join(answer, 'skeleton');
   const stated = listStatedRequests(skeleton);
+  const isPlain = stated.every((one) => one === 'book');
+  if (open === 'other' && isPlain && /[&#]/.test(skeleton) && asksForDays(skeleton))
+    return { intent: 'book' };
+  if (
+    open === 'other' &&
+    (stated.includes('move') || (/号|预约/.test(skeleton) && stated.includes('transfer'))) &&
+    findNewClinic(skeleton) !== undefined &&
+    !stated.includes('cancel')
+  )
+    return { intent: 'move' };
   if (stated.includes(intent)) return { intent };
   if (open !== 'other') return stated[0] === undefined ? { intent, isGuess: true } : { intent: stated[0] };
+  if (intent === 'question' && WANTS_VISIT.test(skeleton)) return { intent: 'book' };
+  if (stated.length === 0 && /&[^,]{0,3}@|@[^,]{0,3}&/.test(skeleton) && HOLDS_CLINIC.test(skeleton))
+    return { intent: 'book' };
+  // A patient who only speaks of an appointment is shown it. Booking or changing one would be a guess.
+  const notice = stated.length === 0 ? readNotice(skeleton) : undefined;
+  const isQuestionOnRules = intent === 'question' && isQuestion(skeleton);
+  if (notice === 'has' ? intent === 'book' : notice !== undefined && !isQuestionOnRules)
+    return { intent: 'appointments' };
   // A refused time makes 挂周五眼科，上午去不了 resemble a cancellation.
   if (alsoIntent !== undefined || answer.some((one) => isAside(one.skeleton))) return { intent };
   const asksForVisit = stated.length === 0 && guidance.matches.length > 0 && VISIT_ON_DAY.test(skeleton);
@@ -208,7 +249,31 @@ function completeWish(wish: Wish, { when, direction }: Understanding, skeleton: 
   return { ...wish, wanted: wanted.length > 0 ? wanted : unnamed, refused: [...wish.refused, ...vague] };
 }
 
-export function understandReply(
+/** Returns what a move or a cancellation says about its appointment, apart from its reason and its new department. */
+function readChange(
+  main: readonly Clause[],
+  isMove: boolean,
+  policy: GuidancePolicy,
+): Pick<Understanding, 'guidance' | 'newClinicText' | 'isTimeReason'> {
+  const text = join(
+    main.filter(({ skeleton }) => !isReason(skeleton)),
+    'respelt',
+  );
+  const at = isMove ? findNewClinic(join(main, 'skeleton')) : undefined;
+  const named = at === undefined ? undefined : Array.from(text.matchAll(DEPARTMENT))[at];
+  const dated = main.find(({ skeleton }) => skeleton.includes('@'));
+  return {
+    guidance: guide(text.slice(0, named?.index).replace(/[挂约]错了?/, ''), policy),
+    ...(named && { newClinicText: named[0] }),
+    ...(dated && isReason(dated.skeleton) && { isTimeReason: true }),
+  };
+}
+
+function isPlainYes({ skeleton }: Clause, confirming: UnderstandingContext['confirming']): boolean {
+  return isAgreement(skeleton, confirming) && !/[@&#]/.test(skeleton);
+}
+
+function readTurn(
   written: string,
   context: UnderstandingContext,
   policy: GuidancePolicy,
@@ -225,7 +290,13 @@ export function understandReply(
   const { answer, aside, further } = divide(clauses, context);
   const read = answer.length === clauses.length ? whole : understand(join(answer, 'text'), context, policy);
   const request = decideRequest(read, answer, context);
-  const background = findBackground(answer, open === 'book' || isChoosingTime || request.intent === 'book');
+  const { confirming } = context;
+  const remarks = answer.filter((one) => confirming !== undefined && isRemark(one, confirming));
+  const arrivals = remarks.filter((one) => ARRIVAL.test(one.skeleton) && /[点:]/.test(one.text));
+  const background = [
+    ...findBackground(answer, open === 'book' || isChoosingTime || request.intent === 'book'),
+    ...arrivals,
+  ];
   const main = answer.filter((one) => !background.includes(one));
   const skeleton = join(main, 'skeleton');
   // During a request, a second verb is mostly part of a correction. `further` has the requests that are marked as such.
@@ -243,8 +314,31 @@ export function understandReply(
     position < choices.length &&
     /^[^@]{0,3}[1-9一二三]号.?$|\bthe (?:first|second|third|\d)/.test(respelt);
   const wish = readWish(isBarePosition ? '' : respelt, today, read, hasOld);
+  const intent = open === 'other' || request.isGuess === undefined ? request.intent : open;
+  const wishes = intent === 'book' || intent === 'move' || intent === 'guide' || isChoosingTime;
+  const unmet = [
+    ...new Set(wishes ? answer.flatMap((one) => listUnmetWishes(one.skeleton)) : []),
+    ...(intent === 'appointments' && readNotice(skeleton) === 'late' ? (['message'] as const) : []),
+  ];
+  const givesReason = confirming === 'cancel' && remarks.length > 0;
+  const compared = givesReason ? { wanted: [...wish.wanted, ...wish.refused], refused: [] } : wish;
   const agrees =
-    answer.length === clauses.length && isAgreement(all, context.confirming) && isComparable(all, read, wish);
+    answer.length === clauses.length &&
+    (confirming === undefined ? isAgreement(all, confirming) : isConsent(clauses, confirming)) &&
+    unmet.length + arrivals.length === 0 &&
+    isComparable(all, read, compared);
+  const [opening] = clauses.filter((one) => !/^[嗯哦啊,]+$/.test(one.skeleton));
+  const naming = clauses.filter(
+    (one) =>
+      !remarks.includes(one) &&
+      !isRemark(one, 'cancel') &&
+      !((aside.includes(one) || isReason(one.skeleton)) && hasNoRoomForName(one.skeleton)),
+  );
+  const mayNamePatient =
+    !agrees && whole.mayNamePatient && naming.length < clauses.length
+      ? understand(join(naming, 'text'), context, policy).mayNamePatient
+      : whole.mayNamePatient;
+  const isChange = (intent === 'move' || intent === 'cancel') && open !== 'book' && alsoIntent === undefined;
   const isAboutPatient = ABOUT_PATIENT.test(join(answer, 'skeleton'));
   const mentionsPatient =
     ABOUT_PATIENT.test(all) || PET_NAME.test(all) || (read.patient === 'other' && !all.includes('@'));
@@ -253,10 +347,13 @@ export function understandReply(
     ...request,
     ...readUnnamedValues(skeleton),
     ...(background.length > 0 && { guidance: guide(respelt, policy) }),
+    ...(isChange &&
+      (request.isGuess === undefined || open === 'other') &&
+      readChange(main, intent === 'move', policy)),
     alsoIntent,
     ownText: text.slice(0, end),
     alsoText: text.slice(end) + join(further, 'text') || undefined,
-    wish: completeWish(wish, read, skeleton),
+    wish: agrees && givesReason ? compared : completeWish(wish, read, skeleton),
     direction: VAGUE_HOURS.some(([words]) => words.test(skeleton)) ? undefined : read.direction,
     aside:
       aside.length === 0
@@ -264,11 +361,19 @@ export function understandReply(
         : { text: join(aside, 'text'), topic: aside.map((one) => findTopic(one.skeleton)).find(Boolean) },
     // A yes beside a question or another request is not yet one.
     answer: read.answer === 'yes' && context.confirming !== undefined ? undefined : read.answer,
-    agrees: agrees
-      ? 'wholly'
-      : answer.some((one) => isAgreement(one.skeleton, context.confirming) && !/[@&#]/.test(one.skeleton))
-        ? 'partly'
-        : undefined,
+    agrees: agrees ? 'wholly' : answer.some((one) => isPlainYes(one, confirming)) ? 'partly' : undefined,
+    // 好吧 gives in to what the assistant has said, and may well precede a withdrawal.
+    opensWithYes:
+      (opening && isPlainYes(opening, confirming) && !/[好行]吧/.test(opening.skeleton)) || undefined,
+    tells:
+      remarks.length === clauses.length
+        ? 'remark'
+        : clauses.some((one) => STATEMENT.test(one.skeleton)) && !isQuestion(all)
+          ? 'statement'
+          : undefined,
+    unmet: unmet.length === 0 ? undefined : unmet,
+    asksDays: (wishes && asksForDays(skeleton)) || undefined,
+    relative: readRelative(respelt),
     repair: readRepair(skeleton, open),
     objectsTo: readObjection(skeleton),
     extreme: readExtreme(skeleton),
@@ -280,11 +385,36 @@ export function understandReply(
     patient:
       open === 'other' ||
       read.patient === 'self' ||
-      isAboutPatient ||
+      (isAboutPatient && remarks.length === 0) ||
       (request.isGuess === undefined && request.intent !== 'move')
         ? read.patient
         : undefined,
-    mayNamePatient: agrees ? undefined : whole.mayNamePatient,
-    mentionsPatient: (!agrees && whole.mayNamePatient && mentionsPatient) || undefined,
+    mayNamePatient: agrees ? undefined : mayNamePatient,
+    mentionsPatient: (!agrees && mayNamePatient && mentionsPatient) || undefined,
   });
+}
+
+export function understandReply(
+  written: string,
+  context: UnderstandingContext,
+  policy: GuidancePolicy,
+  opinion?: IntentOdds,
+): Understanding {
+  const text = cleanText(written);
+  const own = context.forOther && inPatientsWords(text, context.forOther.relative);
+  if (
+    own === undefined ||
+    own === text ||
+    /自己|myself/.test(text) ||
+    (readPatient(text) === 'self' && !/[他她]本人/.test(text))
+  )
+    return readTurn(written, context, policy, opinion);
+  const { patient, ...read } = readTurn(own, context, policy, opinion);
+  // A further request is read again by itself, and must then still say whom it is for.
+  if (read.alsoText !== undefined) return readTurn(written, context, policy, opinion);
+  return {
+    ...read,
+    ...(patient === 'other' && { patient }),
+    ...(patient === 'self' && { isSameRelative: true }),
+  };
 }

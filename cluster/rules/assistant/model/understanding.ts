@@ -55,6 +55,17 @@ export interface Aside {
   readonly topic?: 'assistant' | 'identity' | 'fee' | 'location' | 'doctors' | 'details' | undefined;
 }
 
+/** What a patient may ask for although no slot can be selected by it. `message` is one for the clinic. */
+export type UnmetWish =
+  | 'campus'
+  | 'doctorSex'
+  | 'doctorGrade'
+  | 'price'
+  | 'date'
+  | 'several'
+  | 'message'
+  | 'other';
+
 /** What `understandReply` adds within a dialogue. */
 interface Reply {
   /** No word of the reply states `intent`. */
@@ -67,8 +78,23 @@ interface Reply {
   readonly alsoText?: string;
   readonly wish?: Wish;
   readonly aside?: Aside;
-  /** `wholly` may repeat values, which the dialogue must compare. `partly` has other words too, and confirms no write. */
+  /** `wholly` may repeat values, which the dialogue must compare. `partly` has a reservation too, and confirms no write. */
   readonly agrees?: 'wholly' | 'partly';
+  /** The first clause agrees, whatever follows. */
+  readonly opensWithYes?: true;
+  /** The reply only tells something. A `remark` is known to be harmless. */
+  readonly tells?: 'remark' | 'statement';
+  readonly unmet?: readonly UnmetWish[];
+  /** Asks on which days a doctor or a clinic sees patients. */
+  readonly asksDays?: true;
+  /** The name of the department to which an appointment is to move. */
+  readonly newClinicText?: string;
+  /** The time of a move or a cancellation stands in its reason, and need not be that of the appointment. */
+  readonly isTimeReason?: true;
+  /** The family member who is named, by one word for all its synonyms. */
+  readonly relative?: string;
+  /** Says that the patient is the family member whom the request is already for. */
+  readonly isSameRelative?: true;
   readonly repair?: 'withdraw' | 'restart' | 'back' | 'wait' | 'any' | 'unsure' | 'continue';
   /** What is turned down without being named, as in 换一天. */
   readonly objectsTo?: 'department' | 'day' | 'time' | 'doctor' | 'choice';
@@ -129,6 +155,8 @@ export interface UnderstandingContext {
   readonly open?: Intent;
   /** The request is a booking, or a move whose appointment is known. */
   readonly isChoosingTime?: boolean;
+  /** The request in progress is for a family member, who is `relative` if the writer has said so. */
+  readonly forOther?: { readonly relative: string | undefined };
 }
 
 export interface IntentExample {

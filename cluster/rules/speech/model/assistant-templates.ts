@@ -22,6 +22,7 @@ export const TEMPLATES = {
   tooLong: { zh: '内容有点长，请用一句话告诉我。', en: 'Please tell me in one short sentence.' },
   noAnswer: { zh: '抱歉，我没有找到答案。', en: 'Sorry, I have no answer to that.' },
   takeYourTime: { zh: '好的，您慢慢考虑。', en: 'Take your time.' },
+  noted: { zh: '好的。', en: 'I see.' },
   afterThis: { zh: '好的，另一件事稍后为您办理。', en: 'I will come to your other request next.' },
   aboutAssistant: {
     zh: '我是医院的智能助手，您也可以随时要求转人工。',
@@ -53,6 +54,14 @@ export const TEMPLATES = {
   askTransferThere: { zh: '需要为您联系{department}吗？', en: 'Shall I contact {department} for you?' },
   noDepartment: { zh: '我没有找到合适的科室。', en: 'I have not found a suitable department.' },
   unknownDoctor: { zh: '我没有找到这位医生的门诊。', en: 'I have not found a clinic of that doctor.' },
+  doctorElsewhere: {
+    zh: '这位医生不在您说的科室出诊。',
+    en: 'That doctor does not work in the department that you named.',
+  },
+  doctorDays: { zh: '{name}近期这些时间有号：', en: '{name} has free appointments at these times:' },
+  dayMorning: { zh: '{date}上午', en: '{date} in the morning' },
+  dayAfternoon: { zh: '{date}下午', en: '{date} in the afternoon' },
+  dayWhole: { zh: '{date}上午和下午', en: '{date} in the morning and the afternoon' },
   askDoctor: { zh: '请问是哪一位医生？', en: 'Which doctor do you mean?' },
 
   askDay: { zh: '您想约{department}哪一天的号？', en: 'For {department}, which day would you like?' },
@@ -69,6 +78,31 @@ export const TEMPLATES = {
   noOtherDoctor: { zh: '近期没有其他医生的号。', en: 'No other doctor has a free appointment soon.' },
   noSlots: { zh: '抱歉，没有找到可以预约的号。', en: 'Sorry, I have found no free appointment.' },
   slotGone: { zh: '抱歉，这个号没有约上。', en: 'Sorry, that appointment could not be booked.' },
+
+  unmetCampus: {
+    zh: '抱歉，我不能按院区选号，请核对就诊地点。',
+    en: 'Sorry, I cannot choose by campus. Please check the place.',
+  },
+  unmetDoctorSex: { zh: '抱歉，我不能按医生的性别选号。', en: "Sorry, I cannot choose by the doctor's sex." },
+  unmetDoctorGrade: {
+    zh: '抱歉，我不能按专家号、普通号或医生的职称选号。',
+    en: "Sorry, I cannot choose by the doctor's grade.",
+  },
+  unmetPrice: { zh: '抱歉，我不能按费用选号。', en: 'Sorry, I cannot choose by price.' },
+  unmetDate: {
+    zh: '抱歉，我不能确定您说的是哪一天，请核对日期。',
+    en: 'Sorry, I cannot tell which day you mean. Please check the date.',
+  },
+  unmetSeveral: {
+    zh: '抱歉，我一次只能约一个号，办完后可以再约。',
+    en: 'Sorry, I can book only one appointment at a time. You can book another afterwards.',
+  },
+  unmetMessage: { zh: '抱歉，我不能替您转告门诊。', en: 'Sorry, I cannot pass a message to the clinic.' },
+  unmetOther: {
+    zh: '抱歉，我只能按科室、医生姓名和时间选号，不能保证其他要求。',
+    en: "Sorry, I can choose only by department, doctor's name and time, and cannot promise anything else.",
+  },
+  agentCanHelp: { zh: '如有需要，可以转人工。', en: 'You can ask for an agent about that.' },
 
   yourAppointments: { zh: '查到以下预约：', en: 'I have found these appointments:' },
   noAppointments: { zh: '目前没有待就诊的预约。', en: 'There are no upcoming appointments.' },
@@ -111,6 +145,10 @@ export const TEMPLATES = {
   identifyOther: {
     zh: '为家人办理，需要核实就诊人本人的身份。',
     en: "For a family member, I need to check that patient's own details.",
+  },
+  codeMayBeLate: {
+    zh: '短信可能需要一两分钟。如果仍未收到，可以重新获取验证码，或者转人工。',
+    en: 'The SMS can take a minute or two. If it does not arrive, you can request a new code or ask for an agent.',
   },
   askSamePatient: {
     zh: '请问是为这位已核实身份的就诊人办理吗？',
@@ -178,6 +216,7 @@ export const TEMPLATES = {
   choiceQuestion: { zh: '咨询问题', en: 'My question' },
   choiceComplaint: { zh: '投诉建议', en: 'Make a complaint' },
   choiceAgent: { zh: '转人工', en: 'Talk to an agent' },
+  choiceWithFee: { zh: '{item} 挂号费{yuan}元', en: '{item}, fee {yuan} yuan' },
   choiceEarliest: { zh: '最早的号', en: 'The earliest' },
   choiceMore: { zh: '其他选项', en: 'Other options' },
   choiceConfirm: { zh: '确认办理', en: 'Go ahead' },

@@ -22,6 +22,8 @@ import {
   fail,
   handOver,
   isPersonal,
+  repeat,
+  say,
   sayGoodbye,
   withSubject,
 } from './questions.js';
@@ -35,13 +37,17 @@ const ACCEPTS_OFFER =
 const ON_BEHALF = /[给替帮](?!我|自己|本人)|\bfor (?!me|my)|\bnot me\b/i;
 const IS_WRITER =
   /^(?:[对是嗯就的啊呀给\p{P}\s]|没错|当然)*(?:我|自己|本人)(?:[看的啊呀要用挂约\p{P}\s]|自己|本人|没错|病|号)*$|^(?:yes\W*)?(?:(?:it|that)(?:['’]?s| is) )?(?:for )?(?:me|myself|mine)\W*$/iu;
-/** The patient lacks what the identity check asks for. */
-const CANNOT_IDENTIFY = [
-  /(?:[没沒无][有带]?|不用|不记得|忘了?)[^，,。]{0,4}(?:手机|电话|号码|验证码|短信)|[收接]不[到了着]|[没未]有?[收接]到/,
-  /(?:手机|号码?|验证码|短信)[^，,。]{0,4}(?:丢|坏|停机|欠费|没电|没来|没有|没带|不在|不用了|换了|忘)/,
-  /(?:\b(?:no|not|never|cannot|without|lost|forgot)|n['’]?t)\b.{0,30}\b(?:(?:cell|smart)?phone|mobile|number|code|sms|text)\b/i,
-  /(?:\b(?:not|never|nothing|cannot)|n['’]?t) (?:\w+ )?(?:receive|arrive|come|came)|\bphone is (?:broken|dead|lost)/i,
+/** The patient lacks the phone that the identity check needs. */
+const HAS_NO_PHONE = [
+  /(?:[没沒无][有带]?|不用|不记得|忘了?)[^，,。收]{0,4}(?:手机|电话|号码)/,
+  /(?:手机|号码?)[^，,。]{0,4}(?:丢|坏|停机|欠费|没电|没带|不在|不用了|换了|忘)/,
+  /(?:\b(?:no|not|never|cannot|without|lost|forgot)|n['’]?t)\b(?!.*(?:code|sms|text)).{0,30}\b(?:(?:cell|smart)?phone|mobile|number)\b/i,
+  /\bphone is (?:broken|dead|lost)/i,
 ];
+export const AWAITS_CODE =
+  /验证码|短信|(?<!号)码|[收接等看]不[到了着]|[没未]有?(?:[收接看][到着见]|来|到|动静|反应|发)|还不来|[重再]新?发|等了|\b(?:code|sms|text|resend|receive\w*|arrive\w*|nothing)\b/i;
+/** A patient who still has no code after this many replies gets an agent. */
+const CODE_REPEATS_MAX = 2;
 
 /** "Cancel my appointment" fits the label "My appointments", which is another request. */
 const readMenu: Reader = (turn) => {
@@ -124,8 +130,12 @@ const readDepartment: TaskReader = (turn, task) => {
   );
 };
 
-const readIdentity: Reader = ({ state, heard }) =>
-  CANNOT_IDENTIFY.some((one) => one.test(heard.text)) ? handOver(state, 'notVerified') : undefined;
+const readIdentity: Reader = ({ state, heard }) => {
+  if (HAS_NO_PHONE.some((one) => one.test(heard.text))) return handOver(state, 'notVerified');
+  if (!AWAITS_CODE.test(heard.text) || heard.understanding.aside?.topic === 'identity') return undefined;
+  const hasWaited = (state.question.repeats ?? 0) >= CODE_REPEATS_MAX;
+  return hasWaited ? handOver(state, 'notVerified') : repeat(say(state, 'codeMayBeLate'));
+};
 
 /** Only a plain yes, or the patient's own name, settles the doubt. Other words must not pass for a choice by their label. */
 const readPatient: TaskReader = (turn, task) => {
@@ -139,7 +149,9 @@ const readPatient: TaskReader = (turn, task) => {
   const namesOther = mayNamePatient === true && !isOwnName && ON_BEHALF.test(text);
   if (patient === 'other' || (isPlainNo(turn) && patient === undefined) || namesOther)
     return take(state, { kind: 'otherPatient' }, world);
-  const isPlain = mayNamePatient === undefined && (patient === 'self' || understanding.agrees === 'partly');
+  const isPlain =
+    mayNamePatient === undefined &&
+    (patient === 'self' || understanding.isSameRelative === true || understanding.agrees === 'partly');
   if ((answer === 'yes' && mayNamePatient === undefined) || isOwnName || isWriter || isPlain)
     return pursue({ ...turn, state: { ...state, isPatientInDoubt: false } }, task);
   if (mayNamePatient === undefined) return hasValues(heard) ? undefined : findTaken(turn, choice);

@@ -3,7 +3,12 @@ import type { IdentityLevel } from '#cluster/contracts/business.js';
 import type { Clinic } from '#cluster/contracts/desk.js';
 import type { HisDepartment } from '#cluster/contracts/patient.js';
 import type { Line } from '#cluster/rules/speech/model/assistant-templates.js';
-import type { Intent, TimeRange, Understanding } from '#cluster/rules/assistant/model/understanding.js';
+import type {
+  Intent,
+  TimeRange,
+  Understanding,
+  UnmetWish,
+} from '#cluster/rules/assistant/model/understanding.js';
 import type { VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
 import type { Minutes } from '#cluster/rules/assistant/model/time-ranges.js';
 import type { SelfChangeOutcome } from '../../access/model/booking-limits.js';
@@ -65,6 +70,12 @@ export interface Task {
   readonly shiftMinutes?: number | undefined;
   /** The time of the appointment to move or cancel. */
   readonly oldWhen?: TimeRange | undefined;
+  /** `oldWhen` comes from the reason for the request, so no appointment need be at that time. */
+  readonly isTimeReason?: true | undefined;
+  /** Where a move is to go, if not to the clinic of the appointment. */
+  readonly newPlaces?: readonly Place[] | undefined;
+  /** The next search tells the days on which there are slots, instead of offering them. */
+  readonly asksDays?: true | undefined;
   readonly appointment?: Visit | undefined;
   readonly slot?: Visit | undefined;
   /** The appointment that was read back and was not the one meant. */
@@ -161,6 +172,10 @@ export interface DialogueState {
   /** The appointments that the last request has told. */
   readonly listed?: readonly Visit[] | undefined;
   readonly isForOther: boolean;
+  /** The family member whom the writer has named last as the patient. */
+  readonly relative?: string | undefined;
+  /** What the patient has wished for in vain. The read-back says it again. */
+  readonly unmet?: readonly UnmetWish[] | undefined;
   /** The contact's last identity check, if it has one, was for a different person. */
   readonly needsNewCheck: boolean;
   /** The last identity check that has succeeded was for a family member. */
@@ -201,6 +216,8 @@ export interface Reading {
   readonly understanding: Understanding;
   /** The hospital's places for `understanding.guidance`, best first. */
   readonly places: readonly Place[];
+  /** The same for `understanding.newClinicText`. */
+  readonly newPlaces?: readonly Place[];
 }
 
 export interface Utterance extends Reading {
@@ -228,6 +245,8 @@ export type Input =
 export interface SlotQuery {
   readonly clinics: readonly string[];
   readonly doctor: string | undefined;
+  /** One slot of each morning and afternoon is enough, so that the search reaches the later days. */
+  readonly isOverview?: true;
   /** The times that would do, in the order of the days. */
   readonly windows: readonly { readonly day: string; readonly minutes: Minutes }[];
 }

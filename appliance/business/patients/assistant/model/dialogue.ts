@@ -6,6 +6,7 @@ import type { AssistantChoice } from '#cluster/contracts/assistant.js';
 import { STANDING_CHOICES } from '#cluster/rules/speech/model/assistant-templates.js';
 import type { Understanding, UnderstandingContext } from '#cluster/rules/assistant/model/understanding.js';
 import type { SpeechLanguage } from '#cluster/rules/speech/model/speech-segment.js';
+import { AWAITS_CODE } from './answers.js';
 import type { DialogueState, Input, Reading, Result, Transition, World } from './dialogue-types.js';
 import { labelOf, line, writeLine } from './lines.js';
 import { take, turnPage } from './options.js';
@@ -22,7 +23,7 @@ import {
 } from './questions.js';
 import { reply, replyAfterAside } from './repairs.js';
 import { continueWith } from './results.js';
-import { hasValues, isDescribed } from './wishes.js';
+import { hasValues, isDescribed, isIn } from './wishes.js';
 
 /** Ends a dialogue that goes round in circles without ever failing twice in a row. */
 const INPUTS_MAX = 60;
@@ -50,7 +51,7 @@ export function choicesOf({ question, task }: DialogueState, world: World): read
   const idOf = (name: number | string): string => `${String(number)}.${String(name)}`;
   const page = options
     .slice(offset, offset + size)
-    .map((option, index) => ({ id: idOf(offset + index), label: labelOf(option, task) }));
+    .map((option, index) => ({ id: idOf(offset + index), label: labelOf(option, task, options) }));
   // After the last slots come the other days.
   return options.length > size || question.step === 'slot'
     ? [...page, { id: idOf(MORE), label: line('choiceMore') }]
@@ -83,6 +84,7 @@ export function contextOf(
     choices: listExpectedReplies(state, world, language),
     open,
     isChoosingTime: open === 'book' || (open === 'move' && task?.appointment !== undefined),
+    ...(state.isForOther && task !== undefined && { forOther: { relative: state.relative } }),
     ...(question.step === 'confirm' && isChange(open) && { confirming: open }),
   };
 }
@@ -95,7 +97,10 @@ export function isClearYes({ question, isForOther }: DialogueState, byRules: Rea
   const { answer, agrees, patient } = byRules.understanding;
   const visit = question.proposal?.slot ?? question.proposal?.appointment;
   if (visit === undefined || (patient === 'self' && isForOther)) return false;
-  return answer === 'yes' || (agrees === 'wholly' && isDescribed(visit, byRules));
+  // A symptom of another department suggests that the patient has overlooked the one that was read back.
+  const fitsSymptom =
+    question.proposal?.slot === undefined || byRules.places.length === 0 || isIn(visit, byRules.places);
+  return answer === 'yes' || (agrees === 'wholly' && fitsSymptom && isDescribed(visit, byRules));
 }
 
 function confirms(state: DialogueState, input: Input): boolean {
@@ -146,8 +151,14 @@ function receive(before: DialogueState, input: Input, world: World): Transition 
   if (wantsRepeat) return { state: counted };
   const state = step === 'end' ? { ...askRequest(fresh, world, 'request').state, said: [] } : fresh;
   switch (input.kind) {
-    case 'utterance':
-      return reply(withDoubt({ ...state, wasEarly: input.isEarly }, input.understanding), input, world);
+    case 'utterance': {
+      const { understanding, isEarly } = input;
+      const { relative } = understanding.patient === 'other' ? understanding : state;
+      const heard = { ...state, relative, wasEarly: isEarly };
+      const isAboutCode =
+        isIdentifying && AWAITS_CODE.test(input.text) && understanding.mentionsPatient === undefined;
+      return reply(isAboutCode ? heard : withDoubt(heard, understanding), input, world);
+    }
     case 'choice':
       return choose(state, input.id, world);
     case 'silence':

@@ -57,25 +57,43 @@ export function visitValue({
   ];
 }
 
-/** The room matters only once the appointment exists, and makes a spoken list too long. */
-export function briefValue(visit: Visit): readonly ValueSegment[] {
-  return visitValue({ ...visit, location: undefined });
+function visitOf(option: Option): Visit | undefined {
+  return option.kind === 'fill' ? (option.values.slot ?? option.values.appointment) : undefined;
+}
+
+/** The place and the fee make a spoken list long, so they are named only if the choices differ in them. */
+function labelVisit(visit: Visit, others: readonly Visit[], hasOneClinic: boolean): Line {
+  const differs = (read: (one: Visit) => unknown): boolean => others.some((one) => read(one) !== read(visit));
+  const item = visitValue({
+    ...visit,
+    clinic: hasOneClinic && !differs(({ clinic }) => clinic?.name) ? undefined : visit.clinic,
+    location: differs(({ location }) => location) ? visit.location : undefined,
+  });
+  return visit.feeYuan !== undefined && differs(({ feeYuan }) => feeYuan)
+    ? line('choiceWithFee', { item, yuan: [{ kind: 'number', value: visit.feeYuan }] })
+    : line('item', { item });
 }
 
 export function isBookingThere({ intent, places }: Task): boolean {
   return intent === 'book' && places?.length === 1;
 }
 
-export function labelOf(option: Option, task: Task | undefined): Line {
+/** @param options All options of the question. */
+export function labelOf(option: Option, task: Task | undefined, options: readonly Option[] = []): Line {
   if (option.kind === 'start' && isBookingThere(option.task))
     return line('choiceBookThere', { department: textValue(option.task.places?.[0]?.name) });
   if (option.kind === 'start') return line(START_LABELS[option.task.intent]);
   if (option.kind === 'article') return line('item', { item: textValue(option.title) });
   if (option.kind !== 'fill') return line(ANSWER_LABELS[option.kind]);
-  const { slot, appointment, places, doctors, when } = option.values;
-  const hasOneClinic = task?.places?.[0]?.clinics.length === 1;
-  const visit = slot && hasOneClinic ? { ...slot, clinic: undefined } : (slot ?? appointment);
-  if (visit !== undefined) return line('item', { item: briefValue(visit) });
+  const { slot, places, doctors, when } = option.values;
+  const hasOneClinic = slot !== undefined && task?.places?.[0]?.clinics.length === 1;
+  const visit = visitOf(option);
+  if (visit !== undefined)
+    return labelVisit(
+      visit,
+      options.flatMap((one) => visitOf(one) ?? []),
+      hasOneClinic,
+    );
   if (places !== undefined) return line('item', { item: textValue(places[0]?.name) });
   if (doctors !== undefined) return line('item', { item: nameValue(doctors[0]) });
   return when?.from === undefined

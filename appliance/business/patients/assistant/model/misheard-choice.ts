@@ -10,6 +10,7 @@ import { writeLine } from './lines.js';
 /** These lead only to a further question or an article. Agreeing, giving up and disclosing records need the caller's own words. */
 const BY_SOUND: readonly Template[] = [
   'item',
+  'choiceWithFee',
   'choiceEarliest',
   'choiceBook',
   'choiceBookThere',

@@ -52,7 +52,14 @@ export function take(state: DialogueState, option: Option, world: World): Transi
     case 'samePatient':
       return proceed({ ...state, isPatientInDoubt: false, failures: 0 }, world);
     case 'otherPatient':
-      return proceed(withSubject({ ...state, failures: 0 }, 'other', true), world);
+      return proceed(
+        withSubject(
+          { ...state, ...(question.step === 'confirm' && { relative: undefined }), failures: 0 },
+          'other',
+          true,
+        ),
+        world,
+      );
     case 'decline':
       return abandon(state, world);
     case 'confirm':

@@ -4,7 +4,7 @@ import type { IdentityLevel } from '#cluster/contracts/business.js';
 import type { HisDepartment } from '#cluster/contracts/patient.js';
 import { hoursOf } from '#cluster/rules/assistant/model/time-ranges.js';
 import type { DialogueState, Effect, Option, Place, Task, Transition, World } from './dialogue-types.js';
-import { briefValue, isBookingThere, line, textValue } from './lines.js';
+import { isBookingThere, line, textValue, visitValue } from './lines.js';
 import {
   ask,
   askRequest,
@@ -21,7 +21,7 @@ import {
   withSubject,
 } from './questions.js';
 import { isBookable, isOpen, listWanted, oneDay, planSearch, SEARCH_DAYS, wanting } from './slot-choice.js';
-import { tellFee, warnOfClash } from './visit-lines.js';
+import { tellFee, tellUnmet, warnOfClash } from './visit-lines.js';
 
 /** No patient needs more in one contact. */
 const HIS_REQUESTS_MAX = 20;
@@ -104,7 +104,7 @@ function readBack(state: DialogueState, task: Task): Transition {
   const { patient, slot, appointment } = task;
   if (patient === undefined) return identify(state, 'verified');
   const [visit = [], old] = [slot, appointment].flatMap((one) =>
-    one === undefined ? [] : [briefValue(one)],
+    one === undefined ? [] : [visitValue(one)],
   );
   const change =
     old === undefined
@@ -112,7 +112,10 @@ function readBack(state: DialogueState, task: Task): Transition {
       : line('readBackMove', { old, visit });
   // Words such as 挪到周二 correct a booking, although the patient may have meant an existing appointment.
   const warning = appointment === undefined ? [line('isAdditional')] : [];
-  const notes = slot === undefined ? [] : [...tellFee(slot), ...warnOfClash(slot, task)];
+  const notes =
+    slot === undefined
+      ? []
+      : [...tellFee(slot), ...warnOfClash(slot, task), ...tellUnmet(state.unmet ?? [], state.said)];
   const lines = [...namePatient(task), change, ...notes, ...warning, line('askConfirm')];
   // The reader cannot notice every request for another patient, so each read-back offers the way to one.
   const options = [{ kind: 'confirm' }, { kind: 'decline' }, { kind: 'otherPatient' }] as const;
@@ -141,7 +144,12 @@ function narrowByDoctor(task: Task, { clinics }: World): Task {
 export function searchSlots(state: DialogueState, world: World, isWidened: boolean): Transition {
   const { task = { intent: 'book' } } = state;
   const windows = planSearch(task, world.today, isWidened);
-  const query = { clinics: task.places?.[0]?.clinics ?? [], doctor: task.doctors?.[0], windows };
+  const query = {
+    clinics: task.places?.[0]?.clinics ?? [],
+    doctor: task.doctors?.[0],
+    windows,
+    ...(task.asksDays && { isOverview: true as const }),
+  };
   return askHis(state, { kind: 'findSlots', query, isWidened });
 }
 
@@ -149,7 +157,13 @@ function book(before: DialogueState, wanted: Task, world: World): Transition {
   if (wanted.beyond !== undefined) return searchSlots(before, world, false);
   if (wanted.slot !== undefined) return readBack(before, wanted);
   const task = narrowByDoctor(wanted, world);
-  const state = { ...before, task };
+  const isElsewhere = wanted.places?.every(
+    ({ clinics }) => !task.places?.some((one) => one.clinics.some((code) => clinics.includes(code))),
+  );
+  const state = {
+    ...(isElsewhere === true && task.places !== wanted.places ? say(before, 'doctorElsewhere') : before),
+    task,
+  };
   const { doctors = [], places = [], when } = task;
   const [place] = places;
   if (doctors.length > 1) {
@@ -159,7 +173,7 @@ function book(before: DialogueState, wanted: Task, world: World): Transition {
   if (place === undefined) return askDepartment(state, world);
   if (places.length > 1) return askWhichPlace(state, places);
   if (place.clinics.length === 0) return handOver(state, 'unavailable');
-  if ((when ?? task.extreme) === undefined) return askDay(state, place, world);
+  if ((when ?? task.extreme ?? task.asksDays) === undefined) return askDay(state, place, world);
   if (isBookable(when ?? {}, world.today)) return searchSlots(state, world, false);
   return fail({ ...state, task: { ...task, when: undefined } }, 'dayOutOfRange', (one) =>
     askDay(one, place, world),
@@ -233,7 +247,7 @@ export function start(
 /** Ends a request that has been served, and returns to one that it has interrupted or that has waited for it. */
 export function finish(before: DialogueState, world: World): Transition {
   const { paused, later, question } = before;
-  const state = { ...before, isServed: true, failures: 0 };
+  const state = { ...before, isServed: true, failures: 0, ...(paused === undefined && { unmet: undefined }) };
   if (paused === undefined && later !== undefined && isPersonal(later.intent))
     return start({ ...state, later: undefined }, later, world);
   // A change may have made the interrupted request needless, so the patient is asked.

@@ -173,7 +173,13 @@ export function askRequest(
   if (options.length === 0 && world.isKeysOnly) return handOver(state);
   const lines = [line(step === 'request' ? 'askRequest' : 'askAnythingElse')];
   return ask(
-    { ...state, task: undefined, paused: undefined, later: first === state.paused ? state.later : undefined },
+    {
+      ...state,
+      task: undefined,
+      paused: undefined,
+      unmet: first?.places && state.unmet,
+      later: first === state.paused ? state.later : undefined,
+    },
     step,
     lines,
     options,

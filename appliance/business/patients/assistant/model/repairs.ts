@@ -6,7 +6,7 @@ import { TEMPLATES, type Line } from '#cluster/rules/speech/model/assistant-temp
 import type { Aside } from '#cluster/rules/assistant/model/understanding.js';
 import { ANSWERS } from './answers.js';
 import type { DialogueState, Result, Transition, Turn, Utterance, World } from './dialogue-types.js';
-import { briefValue, line, nameValue, textValue, visitValue } from './lines.js';
+import { line, nameValue, textValue, visitValue } from './lines.js';
 import { findOption, take, turnPage } from './options.js';
 import { proceed } from './proceed.js';
 import {
@@ -20,11 +20,21 @@ import {
   say,
   sayGoodbye,
 } from './questions.js';
-import { askWhichFirst, begin, findCorrection, findOtherRequest, planTask } from './requests.js';
-import { tellFee } from './visit-lines.js';
+import { askWhichFirst, begin, findCorrection, findOtherRequest, planTask, pursue } from './requests.js';
+import { tellFee, tellUnmet } from './visit-lines.js';
 import { hasValues, wishOf, withoutOffer } from './wishes.js';
 
 const LISTED_DOCTORS_MAX = 6;
+
+/** A reply that begins with a yes never withdraws the request: 对，不用了 may mean the appointment as well. */
+function findContradiction({ state, heard }: Turn): Transition | undefined {
+  const { opensWithYes, repair, intent, isGuess } = heard.understanding;
+  const stops =
+    repair === 'withdraw' || (intent === 'cancel' && isGuess === undefined && state.task?.intent !== intent);
+  return state.question.step === 'confirm' && opensWithYes && stops && !hasValues(heard)
+    ? repeat(say(state, 'needsClearAnswer'))
+    : undefined;
+}
 
 /** 算了，周五吧 only gives up a value. */
 function findWithdrawal({ state, heard, world }: Turn): Transition | undefined {
@@ -45,6 +55,15 @@ function findWithdrawal({ state, heard, world }: Turn): Transition | undefined {
     isGuess === undefined &&
     (intent === 'move' ? objectsTo !== undefined : intent === 'cancel' && intent === state.task.intent);
   return goesOn || restates ? undefined : abandon(state, world);
+}
+
+/** A question for a doctor's days, or another clinic for a move, is no answer to any question. */
+function findNewSearch(turn: Turn): Transition | undefined {
+  const { state, heard } = turn;
+  const isNew = (heard.understanding.asksDays ?? heard.newPlaces) !== undefined;
+  return isNew && isChange(state.task?.intent) && state.task !== undefined
+    ? pursue(turn, state.task)
+    : undefined;
 }
 
 function findStepBack({ state, heard, world }: Turn): Transition | undefined {
@@ -77,10 +96,13 @@ function findRemark({ state, heard, world }: Turn): Transition | undefined {
 /** Handles a reply that has changed nothing. */
 function clarify({ state, heard }: Turn): Transition {
   const { task, question } = state;
-  const { intent, isGuess, answer, agrees, aside, patient, repair, guidance } = heard.understanding;
-  if ((aside ?? heard.also) !== undefined) return repeat(state);
+  const { intent, isGuess, answer, agrees, aside, patient, repair, guidance, unmet, tells } =
+    heard.understanding;
+  if ((aside ?? heard.also ?? unmet) !== undefined) return repeat(state);
+  if (tells === 'remark') return repeat(say(state, 'noted'));
   if (answer === 'yes' || agrees !== undefined || repair !== undefined) {
-    if (question.step === 'confirm') return fail(state, 'notUnderstood');
+    if (question.step === 'confirm')
+      return agrees === undefined ? fail(state, 'notUnderstood') : repeat(say(state, 'needsClearAnswer'));
     return repeat(question.options.length > 1 ? say(state, 'chooseOne') : state);
   }
   const isRestated =
@@ -88,6 +110,7 @@ function clarify({ state, heard }: Turn): Transition {
   if (isRestated) return repeat(state);
   if (guidance.matches.length > 0 || heard.isEarly) return repeat(say(state, 'ifUrgent'));
   if (answer === 'no') return fail(state, undefined);
+  if (tells !== undefined && task !== undefined) return repeat(say(state, 'noted', 'ifUrgent'));
   if (task !== undefined && (intent === 'agent' || intent === 'complaint'))
     return askWhichFirst(state, [task, { intent: 'agent' }]);
   return { state, effect: { kind: 'findAnswer', text: heard.text, intent: 'other' } };
@@ -100,8 +123,10 @@ function readAnswer(turn: Turn): Transition {
   const chosen = state.question.step === 'whichFirst' ? read?.(turn) : undefined;
   const handled =
     chosen ??
+    findContradiction(turn) ??
     findOtherRequest(turn) ??
     findWithdrawal(turn) ??
+    findNewSearch(turn) ??
     read?.(turn) ??
     findStepBack(turn) ??
     findCorrection(turn) ??
@@ -120,7 +145,7 @@ function findOwnAnswer({ state, world }: Turn, { topic }: Aside): readonly Line[
   );
   const located = slots.filter(({ location }) => location !== undefined);
   const priced = slots.flatMap((one) =>
-    tellFee(one).flatMap((fee) => [line('item', { item: briefValue(one) }), fee]),
+    tellFee(one).flatMap((fee) => [line('item', { item: visitValue(one) }), fee]),
   );
   const isShown = step === 'slot' || step === 'confirm' || step === 'appointment';
   const answers = {
@@ -134,8 +159,19 @@ function findOwnAnswer({ state, world }: Turn, { topic }: Aside): readonly Line[
   return topic && answers[topic];
 }
 
-export function reply(before: DialogueState, heard: Utterance, world: World): Transition {
+function withUnmet(state: DialogueState, { understanding: { unmet } }: Utterance): DialogueState {
+  if (unmet === undefined) return state;
+  // The open read-back may say it already.
+  const said = state.question.step === 'confirm' ? state.question.lines : [];
+  return say(
+    { ...state, unmet: [...new Set([...(state.unmet ?? []), ...unmet])] },
+    ...tellUnmet(unmet, said),
+  );
+}
+
+export function reply(last: DialogueState, heard: Utterance, world: World): Transition {
   const { intent, alsoIntent, isGuess, isLabel, choice, aside } = heard.understanding;
+  const before = withUnmet(last, heard);
   if ((intent === 'agent' && isGuess === undefined) || alsoIntent === 'agent') return handOver(before);
   if (heard.text.includes(TEMPLATES.choiceMore.zh)) return turnPage(before, world);
   const further = alsoIntent === undefined ? heard.also : undefined;
@@ -147,6 +183,10 @@ export function reply(before: DialogueState, heard: Utterance, world: World): Tr
   const option = isLabel && findOption(turn, choice);
   if (option !== undefined) return take(state, option, world);
   if (aside === undefined) return readAnswer(turn);
+  // 验证码怎么还没来 is worded as a side question.
+  const waits = state.question.step === 'identify' || state.question.step === 'code';
+  const told = waits ? ANSWERS.code?.(turn) : undefined;
+  if (told !== undefined) return told;
   const lines = findOwnAnswer(turn, aside);
   if (lines !== undefined) return readAnswer({ ...turn, state: say(state, ...lines) });
   return {

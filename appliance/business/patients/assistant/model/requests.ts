@@ -16,8 +16,8 @@ import {
   startOption,
   withSubject,
 } from './questions.js';
-import { listWanted, oneDay } from './slot-choice.js';
-import { fill, hasValues, isIn, namesDepartment, namesTime, withoutOffer } from './wishes.js';
+import { listWanted, oneDay, wanting } from './slot-choice.js';
+import { fill, hasValues, isIn, namesDepartment, namesTime, wishOf, withoutOffer } from './wishes.js';
 
 const SEEKS_DEPARTMENT: readonly Intent[] = ['book', 'guide', 'transfer'];
 /** Below this, a match is only a hint, such as a part of the body. */
@@ -70,16 +70,23 @@ function explainGuidance(state: DialogueState, base: Task, heard: Reading): Dial
 
 /** Adds the values of the utterance to a request, and takes its next step. */
 export function pursue({ state: before, heard, world }: Turn, base: Task, isNew = false): Transition {
-  const { doctors, guidance, patient, extreme, isQuestion } = heard.understanding;
+  const { doctors, guidance, patient, extreme, isQuestion, asksDays } = heard.understanding;
   const filled = fill(base, heard, world.today, isNew ? [] : listOfferedSlots(before, world));
-  const task = extreme === undefined || isQuestion === true ? filled : { ...withoutOffer(filled), extreme };
+  const chosen = extreme === undefined || isQuestion === true ? filled : { ...withoutOffer(filled), extreme };
+  // The days that were wanted before do not limit the answer.
+  const days = { ...wanting(wishOf(heard.understanding).wanted.filter(hasDays)), asksDays };
+  const task = asksDays && isChange(chosen.intent) ? { ...withoutOffer(chosen), ...days } : chosen;
   const isAboutPatient = isPersonal(task.intent) || task.intent === 'guide';
   const state = withSubject(
     { ...before, task, isServed: false },
     isAboutPatient ? patient : undefined,
     isNew,
   );
-  if (doctors?.length === 0 && task.intent === 'book')
+  if (heard.newPlaces?.length === 0) return handOver({ ...state, unanswered: 'specialty' }, 'noDepartment');
+  if (
+    doctors?.length === 0 &&
+    (task.intent === 'book' || (task.intent === 'move' && task.appointment !== undefined))
+  )
     return fail(state, 'unknownDoctor', (one) => proceed(one, world));
   const needsPlace = SEEKS_DEPARTMENT.includes(task.intent) && task.doctors === undefined;
   const isMissing = guidance.matches.length > 0 && heard.places.length === 0;
@@ -93,7 +100,7 @@ export function pursue({ state: before, heard, world }: Turn, base: Task, isNew 
   const hasLostDay =
     listWanted(base).some(hasDays) &&
     !listWanted(task).some(hasDays) &&
-    heard.understanding.when === undefined;
+    (heard.understanding.when ?? asksDays) === undefined;
   return hasLostDay && task.places?.length === 1 ? askWhatToChange(next, world) : proceed(next, world);
 }
 
@@ -152,7 +159,10 @@ function guessIntent(heard: Reading): Task['intent'] | undefined {
   // The bare name of a department may as well answer a question or ask for a booking, so it does not end the dialogue.
   if (intent !== undefined && (intent !== 'transfer' || places.length === 0 || ASKS_FOR_TRANSFER.test(text)))
     return intent;
-  if (understanding.doctors !== undefined || (namesDepartment(heard) && namesTime(understanding)))
+  if (
+    (understanding.doctors ?? understanding.unmet) !== undefined ||
+    (namesDepartment(heard) && namesTime(understanding))
+  )
     return 'book';
   return namesDepartment(heard) || (understanding.guidance.matches[0]?.score ?? 0) >= SYMPTOM_SCORE_MIN
     ? 'guide'

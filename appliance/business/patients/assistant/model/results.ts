@@ -1,7 +1,8 @@
 /** Continues the dialogue with the result of an effect. Pure. */
+import { addDays } from '#cluster/base/calendar.js';
 import { hoursOf } from '#cluster/rules/assistant/model/time-ranges.js';
 import type { Beyond, DialogueState, Result, Task, Transition, Visit, World } from './dialogue-types.js';
-import { line, textValue, visitValue } from './lines.js';
+import { line, nameValue, textValue, visitValue } from './lines.js';
 import { askIdentity, fillOption, finish, identify, proceed, searchSlots } from './proceed.js';
 import {
   ask,
@@ -13,10 +14,11 @@ import {
   pageSizeOf,
   repeat,
   say,
+  startOption,
 } from './questions.js';
 import { reportLines } from './report-lines.js';
 import { byTime, isAt, listWanted, oneDay, planSearch, rankSlots, wanting } from './slot-choice.js';
-import { tellFee, tellQueueNumber, warnOfClash } from './visit-lines.js';
+import { tellDays, tellFee, tellQueueNumber, warnOfClash } from './visit-lines.js';
 import { inAnyWeek, isIn, takeAppointment } from './wishes.js';
 
 type ResultOf<Kind extends Result['kind']> = Extract<Result, { readonly kind: Kind }>;
@@ -102,10 +104,43 @@ function offerSlots(state: DialogueState, task: Task, found: ResultOf<'slots'>, 
     const wasOpenToAll =
       (doctors ?? task.avoidedTimes) === undefined && (when.from ?? world.today) <= world.today;
     if (wasOpenToAll) return handOver(state, 'noSlots');
-    const relaxed = { ...task, when: undefined, doctors: undefined, extreme: undefined };
+    const relaxed = { ...task, when: undefined, doctors: undefined, extreme: undefined, asksDays: undefined };
     return fail({ ...state, task: relaxed }, 'noSlots', (one) => proceed(one, world));
   }
-  return offerFitting(state, task, { ...found, slots }, world);
+  return task.asksDays
+    ? offerDays(state, task, { ...found, slots }, world)
+    : offerFitting(state, task, { ...found, slots }, world);
+}
+
+/** Tells one week of a doctor's or a clinic's days. That may be all that the patient wants, so a booking is only offered. */
+function offerDays(
+  before: DialogueState,
+  asked: Task,
+  { slots, isWidened }: ResultOf<'slots'>,
+  world: World,
+): Transition {
+  const task = { ...asked, asksDays: undefined };
+  const [first = world.today] = slots.map(({ date }) => date).toSorted();
+  const department = textValue(task.places?.[0]?.name);
+  const state = say(
+    isWidened ? say(before, 'noSlotsThen') : before,
+    line('doctorDays', { name: task.doctors === undefined ? department : nameValue(task.doctors[0]) }),
+    ...tellDays(slots.filter(({ date }) => date < addDays(first, 7))),
+  );
+  if (
+    task.intent === 'move' ||
+    before.question.step === 'day' ||
+    before.question.step === 'slot' ||
+    before.question.step === 'confirm'
+  )
+    return proceed({ ...state, task: { ...task, when: undefined } }, world);
+  const options = [startOption(task), { kind: 'decline' } as const];
+  return ask(
+    { ...state, task: undefined, isServed: true },
+    'offer',
+    [line('askBookThere', { department })],
+    options,
+  );
 }
 
 /** Asks only about what still differs between the slots that fit best. */
@@ -151,7 +186,9 @@ function chooseAppointment(
   all: readonly Visit[],
   world: World,
 ): Transition {
-  const { intent, oldWhen = {}, places, doctors, wrongAppointment } = task;
+  const { intent, places, doctors, wrongAppointment } = task;
+  const isOnlyReason = task.isTimeReason && !all.some((one) => isAt(one, task.oldWhen ?? {}));
+  const oldWhen = (isOnlyReason ? undefined : task.oldWhen) ?? {};
   const isWithDoctor = ({ doctor = '' }: Visit): boolean => doctors?.includes(doctor) ?? true;
   const possible = all.filter(
     (one) =>

@@ -96,12 +96,24 @@ export function byTime(a: Visit, b: Visit): number {
 
 /**
  * Orders slots for offering. Three consecutive slots of one doctor are hardly a choice, so the first slot of each
- * doctor's session comes before the second of any. With a wanted time, the nearest come first.
+ * doctor's session comes before the second of any. With a wanted time, the nearest come first. A patient chooses by the
+ * time, so no time is offered twice while there are others.
  */
 export function rankSlots(slots: readonly Visit[], { time }: TimeRange, pageSize: number): readonly Visit[] {
-  const sorted = slots.toSorted(byTime);
   const sessionOf = (slot: Visit): string =>
     JSON.stringify([slot.date, minutesOf(slot.time) < NOON, slot.clinic?.code, slot.doctor]);
+  const all = slots.toSorted(byTime);
+  const sorted: Visit[] = [];
+  const countOf = (slot: Visit): number => sorted.filter((one) => sessionOf(one) === sessionOf(slot)).length;
+  // Of the slots at one time, that of the session with the fewest offers stands for all.
+  for (const slot of all)
+    if (!sorted.some((one) => byTime(one, slot) === 0))
+      sorted.push(
+        ...all
+          .filter((one) => byTime(one, slot) === 0)
+          .toSorted((a, b) => countOf(a) - countOf(b))
+          .slice(0, 1),
+      );
   const sessions = sorted.map(sessionOf);
   const ranked = sorted
     .map((slot, index) => ({
@@ -113,5 +125,8 @@ export function rankSlots(slots: readonly Visit[], { time }: TimeRange, pageSize
     }))
     .toSorted((a, b) => a.rank - b.rank)
     .map(({ slot }) => slot);
-  return [...batchesOf(ranked.slice(0, OFFERED_MAX), pageSize)].flatMap((page) => page.toSorted(byTime));
+  const twins = all.filter((one) => !sorted.includes(one));
+  return [...batchesOf([...ranked, ...twins].slice(0, OFFERED_MAX), pageSize)].flatMap((page) =>
+    page.toSorted(byTime),
+  );
 }

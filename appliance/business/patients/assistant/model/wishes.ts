@@ -42,7 +42,7 @@ export function hasValues(heard: Reading): boolean {
   return (
     namesTime(understanding) ||
     namesDepartment(heard) ||
-    (understanding.doctors ?? understanding.rejectedDoctors) !== undefined
+    (understanding.doctors ?? understanding.rejectedDoctors ?? heard.newPlaces) !== undefined
   );
 }
 
@@ -218,10 +218,12 @@ function withPlaces(task: Task, heard: Reading): Task {
       : [];
   const [first] = places;
   if (first === undefined) return task;
+  if (heard.newPlaces !== undefined && task.appointment !== undefined && isIn(task.appointment, places))
+    return task;
   const isSame = first.clinics.some((code) => task.places?.some(({ clinics }) => clinics.includes(code)));
   if (isSame && task.places?.length === 1) return task;
   if (isSame || task.places === undefined) return { ...task, places };
-  // A move stays in its clinic, so another department means another appointment.
+  // Unless it is named as the new clinic of a move, another department means another appointment.
   return { ...task, places, doctors: undefined, appointment: undefined, oldWhen: undefined };
 }
 
@@ -241,6 +243,7 @@ export function takeAppointment(task: Task, appointment: Visit, today: string): 
     when,
     orWhen,
     ...(clinic && { places: [placeOf(clinic)] }),
+    ...(task.newPlaces && { places: task.newPlaces, doctors: task.doctors?.filter((one) => one !== doctor) }),
     ...(keeps.includes('doctor') && doctor !== undefined && { doctors: [doctor] }),
     ...(task.changesDoctor && doctor !== undefined && { avoidedDoctors: [doctor] }),
   };
@@ -262,7 +265,7 @@ export function withoutOffer(task: Task): Task {
  * @param offered The slots that the patient has before them.
  */
 export function fill(task: Task, heard: Reading, today: string, offered: readonly Visit[] = []): Task {
-  const { understanding } = heard;
+  const { understanding, newPlaces } = heard;
   const { wanted, refused, old } = wishOf(understanding);
   const placed = withDoctors(withPlaces(task, heard), understanding, offered);
   // 周三去不了 names the appointment to cancel.
@@ -274,7 +277,9 @@ export function fill(task: Task, heard: Reading, today: string, offered: readonl
         : undefined;
   const filled = {
     ...(task.intent === 'cancel' ? placed : withTimes(placed, understanding, offered, today)),
-    ...(oldWhen && { oldWhen }),
+    ...(oldWhen && { oldWhen, isTimeReason: understanding.isTimeReason }),
+    ...(task.intent === 'move' &&
+      newPlaces && { newPlaces, ...(placed.appointment && { places: newPlaces }) }),
   };
   if (JSON.stringify(filled) === JSON.stringify(task)) return task;
   const { appointment } = filled;

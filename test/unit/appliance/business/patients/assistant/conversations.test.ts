@@ -1,6 +1,7 @@
 /** Whole conversations in real words. Today is Monday 4 January, and each clinic has two doctors with half-hour slots. */
 import { seededRng } from '#cluster/base/rng.js';
 import { Conversation, visitOf } from '#test/support/assistant/conversation.js';
+import { playChats } from '#test/support/assistant/play-chats.js';
 import { playDialogues } from '#test/support/assistant/play-dialogues.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -112,13 +113,13 @@ spec('conversations with the assistant', { deadlineMs: 120_000 }, (it) => {
     }
   });
 
-  it('ask only about the doctor if two are free at the chosen time', () =>
+  it('ask only about the doctor if two are free at a time that was not on offer', () =>
     assertReplies('挂周二眼科', {
-      八点的: /哪一位医生？\[[^[]*08:00 陈明华\]\[[^[]*08:00 林晓燕\]<slot>$/,
-      '八点的>林医生|八点的>不要陈医生': /08:00 眼科 林晓燕.*<confirm>$/,
+      十点的: /哪一位医生？\[[^[]*10:00 陈明华\]\[[^[]*10:00 林晓燕\]<slot>$/,
+      '十点的>林医生|十点的>不要陈医生': /10:00 眼科 林晓燕.*<confirm>$/,
       '有没有十点左右的|那十点吧': /哪一位医生.*10:00/,
       '第一个>下午有吗>算了还是刚才那个': /08:00 眼科 陈明华.*<confirm>$/,
-      '八点的>都行': /08:00 眼科.*<confirm>$/,
+      '十点的>都行': /10:00 眼科.*<confirm>$/,
     }));
 
   it('return to a request after another, and keep the values of both', () =>
@@ -180,7 +181,11 @@ spec('conversations with the assistant', { deadlineMs: 120_000 }, (it) => {
   });
 
   it('complete the scripted dialogues without a wrong write', async () => {
-    const scores = [...(await playDialogues('dev')), ...(await playDialogues('held'))];
+    const scores = [
+      ...(await playDialogues('dev')),
+      ...(await playDialogues('held')),
+      ...(await playChats('open')),
+    ];
     assert.equal(
       scores.filter(({ isCompleted }) => !isCompleted).map(({ transcript }) => transcript),
       [],

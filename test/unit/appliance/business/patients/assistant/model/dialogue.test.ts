@@ -16,7 +16,7 @@ import {
   openDialogue,
   settle,
 } from '#appliance/business/patients/assistant/model/dialogue.js';
-import { briefValue, writeLine, writeValues } from '#appliance/business/patients/assistant/model/lines.js';
+import { visitValue, writeLine, writeValues } from '#appliance/business/patients/assistant/model/lines.js';
 import { addDays } from '#cluster/base/calendar.js';
 import { seededRng, type Rng } from '#cluster/base/rng.js';
 import { STANDING_CHOICES } from '#cluster/rules/speech/model/assistant-templates.js';
@@ -199,7 +199,7 @@ spec('random dialogues', (it) => {
       assert.is(write.patientRef, play.verified, label);
       assert.ok(text.includes(`就诊人：${write.patientRef}`), label);
       for (const visit of [write.slot, write.appointment])
-        assert.ok(visit === undefined || text.includes(writeValues(briefValue(visit), 'zh')), label);
+        assert.ok(visit === undefined || text.includes(writeValues(visitValue(visit), 'zh')), label);
       const verb =
         write.slot === undefined ? '为您取消' : write.appointment === undefined ? '为您预约' : '改为';
       assert.ok(text.includes(verb), label);
