@@ -7,7 +7,12 @@ import type { SignallingListener } from './ports/signalling-port.js';
 import type { RoutingConfig } from './routing/model/routing-types.js';
 import { wireApplications, wireCalls, wireInbound } from './wiring/calls.js';
 import { wireConferences } from './wiring/conference.js';
-import { wireEmergencies, wireEmergencyFeed, wireEmergencyOutcomes } from './wiring/emergency.js';
+import {
+  wireEmergencies,
+  wireEmergencyFeed,
+  wireEmergencyOutcomes,
+  wireOwnCalls,
+} from './wiring/emergency.js';
 import {
   wireBlf,
   wireCallbacks,
@@ -36,6 +41,7 @@ function createParts(options: CallControlOptions): Parts {
     .add(wireSeats)
     .add(wireRouting)
     .add(wireTrunks)
+    .add(wireOwnCalls)
     .add(wireCallbacks)
     .add(wireTriggers)
     .add(wireBlf)

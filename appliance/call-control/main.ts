@@ -571,6 +571,7 @@ async function main(): Promise<void> {
       store.records.login(login);
       warmLogins.merge([login]);
     },
+    onAudit: store.records.audit.bind(store.records),
     onEmergency: store.emergencies.put.bind(store.emergencies),
     onAgentState: store.records.agentState.bind(store.records),
     liveRecords,

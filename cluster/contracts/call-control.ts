@@ -256,8 +256,19 @@ export interface DutyMobileRefusal {
 export interface DutyMobileResult {
   /** The trunks that refused the call, even if a later one took it. */
   readonly refusals?: readonly DutyMobileRefusal[];
-  /** `notAccepted`: something answered and pressed no key. `publicService`: the number was not dialled. */
-  readonly outcome: 'accepted' | 'notAccepted' | 'noAnswer' | 'failed' | 'publicService' | 'notConfigured';
+  /**
+   * `notAccepted`: something answered and pressed no key. `loops`: the call came back to the hospital. `publicService`, `inUse`:
+   * the number was not dialled.
+   */
+  readonly outcome:
+    | 'accepted'
+    | 'loops'
+    | 'inUse'
+    | 'notAccepted'
+    | 'noAnswer'
+    | 'failed'
+    | 'publicService'
+    | 'notConfigured';
   /** The last trunk that was tried, and the SIP status with which the call failed there. */
   readonly trunkId?: string;
   readonly status?: number;

@@ -329,6 +329,8 @@ const EmergencyExternalSchema = Type.Object(
     number: number('120'),
     /** The number is a dispatch centre's, which is never asked for a key or tested. Implied for a short number such as 120. */
     isPublicService: Type.Optional(Type.Boolean({ description: requestHints.boolean.en })),
+    /** The most calls to the number at one time. The default is 1, or 10 for a public service. */
+    callsMax: Type.Optional(count(1, 100)),
     /** A person has decided that the site needs no such number. The go-live check asks for a trunk or for this. */
     isDeclined: Type.Optional(Type.Boolean({ description: requestHints.boolean.en })),
   },

@@ -140,6 +140,17 @@ export function planProbe(
   };
 }
 
+/** A dispatch centre has many lines, and emergencies must not queue for it on a site that has set no limit. */
+const PUBLIC_SERVICE_CALLS = 10;
+/** Such as 120, also after an area code or a PBX's prefix. */
+const PUBLIC_SERVICE = /^(?:\d{1,3}|\+?\d{1,5}(?:110|119|120|999))$/;
+
+/** Returns how many calls the external emergency number gets at one time. */
+export function externalCallsMax({ emergencyExternal }: Pick<Telephony, 'emergencyExternal'>): number {
+  const { callsMax, isPublicService, number } = emergencyExternal;
+  return callsMax ?? (isPublicService === true || PUBLIC_SERVICE.test(number) ? PUBLIC_SERVICE_CALLS : 1);
+}
+
 /** Returns the trunks of the external emergency number in config order, followed by their backups. */
 export function externalTrunksOf({
   trunks,

@@ -9,7 +9,7 @@ import type { NodeConfig } from '../schema/node.js';
 import type { Routing } from '#cluster/schema/routing.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
 import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
-import { externalTrunksOf, planFallbackTarget } from '../derive/trunk-requests.js';
+import { externalCallsMax, externalTrunksOf, planFallbackTarget } from '../derive/trunk-requests.js';
 
 /** Returns the Service-Route of a trunk's registration, which is known only while call control runs. */
 export type FindServiceRoute = (trunkId: string) => string | undefined;
@@ -41,6 +41,7 @@ export function sipFallback(
   if (targets.length === 0)
     targets.push({ uri: `sip:${own.serviceAddress ?? own.address}:${String(site.ports.sip)}` });
   return {
+    callsMax: externalCallsMax(telephony),
     registeredAs: telephony.trunks.flatMap(({ kind, user }) =>
       kind === 'registering' && user !== undefined ? [user] : [],
     ),

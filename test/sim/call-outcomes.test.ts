@@ -87,8 +87,7 @@ const SCENES = {
   async 'sent to the partner by the SIP engine'(hospital, entry) {
     const { sites } = hospital;
     const dialling = hospital.dial([entry, partnerOf(entry)], NUMBERS.reception, 'callsAnswered');
-    // Call control sees the engine's fallback as a CANCEL.
-    sites.hangUp([...sites.legs.values()].at(-1)!, 'sent elsewhere');
+    sites.sendElsewhere([...sites.legs.values()].at(-1)!);
     await dialling;
     await answerAtReception(hospital);
   },

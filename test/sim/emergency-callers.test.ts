@@ -1,22 +1,38 @@
 /**
- * Follows one caller through calls and callbacks, with ordinary behaviour: redials, wrong numbers, mailboxes, hold and any cause
- * code, with and without the agent's word. It checks both sides: no emergency is dropped, and nobody is pestered.
+ * Follows one caller through calls and callbacks, with ordinary behaviour: redials, wrong numbers, mailboxes, hold, any cause
+ * code and forwarding loops, with and without the agent's word. It checks both sides: no emergency is dropped, and nobody is pestered.
  */
 import type { Rng } from '#cluster/base/rng.js';
 import { encryptEmergency, planEmergencyReport } from '#cluster/store/emergency-rows.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { ModelLeg } from '#test/support/sim/emergency-sites.js';
-import { AGENT, NightShift, PATIENT } from '#test/support/sim/night-shift.js';
+import { AGENT, DUTY_MOBILE, NightShift, PATIENT } from '#test/support/sim/night-shift.js';
 import { assert, spec } from '#test/support/spec.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { openTables, readLines } from '#test/support/store/test-tables.js';
 
 const RUNS = 80;
 const CONTACTS_MAX = 12;
+/** The caller, the call to the duty mobile, and that call's copy. */
+const CHANNELS_MAX = 3;
+
+/** The carrier keeps the caller number, or presents the forwarding number or the hospital's. */
+function drawForward(rng: Rng, callers: readonly (string | undefined)[]) {
+  return {
+    hasDiversion: rng.fraction() < 0.5,
+    homeNodeId: rng.pick(['a', 'b'] as const),
+    afterMs: rng.pick([100, 1500, 8000]),
+    caller: rng.pick([undefined, '+861065129000', ...callers]),
+  };
+}
 
 function drawContact(rng: Rng) {
   return {
     isAnswered: rng.fraction() < 0.7,
+    // The duty mobile rings after 15 s.
+    waitMs: rng.pick([1000, 1000, rng.integer(15_000, 40_000)]),
+    // A callback that is not answered is busy, or comes back.
+    forward: rng.fraction() < 0.5 ? drawForward(rng, []) : undefined,
     // In a callback, 5 s is a wrong number or a mailbox.
     talkMs: rng.pick([300, 5000, 5000, 12_000]),
     isHeld: rng.fraction() < 0.15,
@@ -58,21 +74,28 @@ async function talk(site: NightShift, agent: ModelLeg, patient: ModelLeg, contac
 
 async function callIn(site: NightShift, contact: Contact): Promise<void> {
   const caller = site.callIn();
-  await site.clock.advance(1000);
+  const channels = await site.peakDuring(contact.waitMs);
+  if (channels > CHANNELS_MAX) throw new Error(`one caller has taken ${String(channels)} channels`);
+  if ((await site.timeUntil(() => site.rings(AGENT))) > 10_000)
+    throw new Error('no seat rings for the caller');
   if (contact.isAnswered) await talk(site, await site.pickUp(AGENT), caller, contact);
   else await site.bye(caller);
 }
 
 async function callBack(site: NightShift, contact: Contact): Promise<void> {
-  if (!contact.isAnswered) site.busy.add(PATIENT);
+  const { isAnswered, forward } = contact;
+  if (!isAnswered && forward !== undefined) site.forward(PATIENT, forward);
+  else if (!isAnswered) site.busy.add(PATIENT);
   const agent = await site.pickUp(AGENT);
-  if (contact.isAnswered) await talk(site, agent, await site.pickUp(PATIENT), contact);
+  if (isAnswered) await talk(site, agent, await site.pickUp(PATIENT), contact);
+  else if (forward !== undefined) await site.timeUntil(() => agent.state === 'over');
   site.busy.clear();
+  site.forwards.delete(PATIENT);
 }
 
 /** Returns the states of the caller's entries, oldest first. */
 async function readEntries(site: NightShift, store: StorePort): Promise<readonly string[]> {
-  const reports = site.nodes.a.emergencyReports.splice(0);
+  const reports = [site.nodes.a, site.nodes.b].flatMap(({ emergencyReports }) => emergencyReports.splice(0));
   const statements = reports.flatMap((one) =>
     planEmergencyReport({ ...one, entry: encryptEmergency(dataKey, one.entry) }),
   );
@@ -86,14 +109,18 @@ async function readEntries(site: NightShift, store: StorePort): Promise<readonly
 async function play(rng: Rng, store: StorePort): Promise<string | undefined> {
   const ranks = ['closed', 'toDo', 'critical'];
   const site = await new NightShift().start();
-  const story: object[] = [];
+  const forward = rng.fraction() < 0.5 ? drawForward(rng, [DUTY_MOBILE]) : undefined;
+  if (forward !== undefined) site.forward(DUTY_MOBILE, forward);
+  const story: object[] = [{ forward }];
+  let calls = 0;
   let owed: Owed | undefined;
-  while (story.length < CONTACTS_MAX) {
+  while (story.length <= CONTACTS_MAX) {
     const [contact, dials] = [drawContact(rng), owed === undefined || rng.fraction() < 0.3];
     if (!dials && owed?.callbacks === 0) break;
     // The model's phones do not renew their registrations.
     site.nodes.a.register(AGENT, String(story.length));
     story.push({ dials, ...contact });
+    calls += Number(dials);
     await (dials ? callIn(site, contact) : callBack(site, contact)).catch((cause: unknown) => {
       throw new Error(`${String(cause)} in ${JSON.stringify(story)}`);
     });
@@ -102,17 +129,21 @@ async function play(rng: Rng, store: StorePort): Promise<string | undefined> {
     const entries = await readEntries(site, store);
     const worstEarlier = Math.max(0, ...entries.slice(0, -1).map((one) => ranks.indexOf(one)));
     const waiting = site.callbacks.filter(({ isGivenUp }) => isGivenUp !== true).length;
+    // Each entry raises at most one alarm, so no copy of a call may have one.
     const isRight =
+      entries.length === calls &&
+      site.channels === 0 &&
+      (forward !== undefined || !site.loopAlarms.some((code) => code.startsWith('external'))) &&
       waiting === Math.min(1, owed.callbacks) &&
       entries.at(-1) === owed.entry &&
       worstEarlier <= ranks.indexOf(owed.earlier);
-    if (!isRight) return JSON.stringify({ owed, waiting, entries, story });
+    if (!isRight) return JSON.stringify({ owed, waiting, entries, channels: site.channels, story });
   }
   return undefined;
 }
 
 spec('an emergency caller', { deadlineMs: 120_000 }, (it) => {
-  it('is called back three times before a conversation and once after a cut one, and is critical only until then', async (t) => {
+  it('is called back three times before a conversation and once after a cut one, is critical only until then, and holds at most three channels', async (t) => {
     const store = await openTables(t, ['emergencies', 'calls']);
     const violations: string[] = [];
     for (let run = 0; run < RUNS; run += 1) {

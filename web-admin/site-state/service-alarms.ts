@@ -25,6 +25,7 @@ const CRITICAL: ReadonlySet<string> = new Set([
   'vault.vaultJournalFailed',
   'vault.vaultAuditMismatch',
   'calls.emergencyUnanswered',
+  'calls.externalLoops',
   'calls.notRecorded',
   'calls.recordingMissing',
   'calls.recorderUnreachable',

@@ -4,7 +4,8 @@ import type { Telephony } from '#cluster/schema/telephony.js';
 import { findTalkEndWallMs } from '../calls/model/call-survey.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { QueueServices, RefusalReason } from '../calls/call-services.js';
-import type { CallEvent, CallState, QueuePosition, RingingLeg, Target } from '../calls/model/call-types.js';
+import type { CallEvent, CallState, QueuePosition, RingingLeg } from '../calls/model/call-types.js';
+import { isOfferedByOtherNode } from '../calls/model/tie-trunk.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
 import type { DialPlan } from '../routing/dial-plan.js';
 import { localTimeOf } from '../routing/local-time.js';
@@ -25,7 +26,7 @@ export interface AcdBridgeOptions {
   readonly prompts: PromptResolver;
   readonly seats: { setNotReadyAfterMisses(seatId: string): void };
   readonly blf: { scheduleUpdate(): void };
-  readonly trunkSelector: { select(target: Target): Target };
+  readonly externalLines: { reviewSoon(): void };
   readonly callbacks: {
     /** Returns whether the effect concerned a callback request. */
     onDispatch(effect: Extract<DispatchEffect, { readonly callId: string }>): boolean;
@@ -69,6 +70,8 @@ export class AcdBridge implements QueueServices {
     const known = this.#options.takeAdoptedEntry(callId);
     if (known !== undefined) {
       this.#options.acd.apply({ kind: 'entryRestored', entry: { ...known, mediaNode } });
+      // The call may have been waiting for a line.
+      this.#options.externalLines.reviewSoon();
       // The call may have been raised to an emergency while it had no queue entry here.
       if (trigger !== undefined) this.raiseEmergency(callId, trigger);
       return;
@@ -159,9 +162,8 @@ export class AcdBridge implements QueueServices {
         call.apply(event);
       return;
     }
-    if (effect.kind === 'ringExternal' && this.#options.telephony.emergencyExternal.trunkIds.length === 0) {
-      // The site has no external number. The ACD asks again later, in case one has been entered by then.
-      this.externalFailed(effect.callId);
+    if (effect.kind === 'ringExternal') {
+      this.#ringExternal(call.state);
       return;
     }
     const event = this.#eventOfDispatch(call.state, effect);
@@ -170,6 +172,14 @@ export class AcdBridge implements QueueServices {
       call.announce(prompts.positionAnnouncement(effect.position, effect.estimateMs), 'skip');
     else if (effect.kind === 'offerCallback' && this.#mayOfferCallback(call.state))
       call.announce(prompts.spoken('callbackOffer'), 'wait');
+  }
+
+  /** Without a number, or for another node's caller, the ACD asks again later in case that has changed. */
+  #ringExternal(call: CallState): void {
+    const { telephony, externalLines } = this.#options;
+    if (telephony.emergencyExternal.trunkIds.length === 0 || isOfferedByOtherNode(call))
+      this.externalFailed(call.callId);
+    else externalLines.reviewSoon();
   }
 
   #mayOfferCallback(state: CallState): boolean {
@@ -189,6 +199,7 @@ export class AcdBridge implements QueueServices {
           | 'offerSeatToPartner'
           | 'declinePartnerSeat'
           | 'rang'
+          | 'ringExternal'
           | 'overflowed';
       }
     >,
@@ -202,13 +213,6 @@ export class AcdBridge implements QueueServices {
       }
       case 'connect':
         return { kind: 'offerGranted', offerId: effect.offerId, seatId: effect.seatId };
-      case 'ringExternal': {
-        const { trunkIds, number } = this.#options.telephony.emergencyExternal;
-        return {
-          kind: 'externalRequested',
-          target: this.#options.trunkSelector.select({ kind: 'trunk', trunkIds, number }),
-        };
-      }
       case 'expired':
         return planUnserved(this.#options.dialPlan.routing, 'waitedTooLong', departmentId);
       case 'announce':

@@ -21,6 +21,7 @@ import type { Triggers } from '../routing/triggers.js';
 import type { DutyMobileTest } from '../emergency/duty-mobile-test.js';
 import type { EmergencyClosing } from '../emergency/emergency-closing.js';
 import type { EmergencySupervisor } from '../emergency/emergency-supervisor.js';
+import type { OwnCalls } from '../emergency/own-calls.js';
 import type { TieTrunks } from '../emergency/tie-trunks.js';
 import type { EngineStatus } from '../signalling/engine-status.js';
 import type { CallSpeech } from '../speech/call-speech.js';
@@ -50,6 +51,7 @@ export interface AdminControl {
   readonly keyTest: Pick<KeyTest, 'run' | 'say'>;
   readonly lines: Pick<TrunkCapacity, 'fullSinceWallMs' | 'inUse'>;
   readonly load: Pick<OverloadControl, 'isOverloaded'>;
+  readonly ownCalls: Pick<OwnCalls, 'alarms'>;
   readonly partner: Pick<Partner, 'status'>;
   readonly phones: Pick<PhoneRequests, 'command' | 'refused'>;
   readonly queue: Pick<AcdBridge, 'waiting'>;

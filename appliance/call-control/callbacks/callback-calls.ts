@@ -81,12 +81,11 @@ export class CallbackCalls {
   }
 
   /** Requests a callback if the call was dropped or is an unanswered emergency. */
-  onCallerGone(state: CallState, { cause, isLost }: LegEnded): void {
+  onCallerGone(state: CallState, { cause, isLost, isElsewhere = false }: LegEnded): void {
     // The word is the outcome, and an emergency's callback counts against the attempts of its request.
     if (isUrgent(state) && (state.word !== undefined || state.callback?.queuePosition.trigger !== undefined))
       return;
-    const isElsewhere = cause === 'sent elsewhere' || isOfferedByOtherNode(state);
-    const isMissedEmergency = isUnansweredEmergency(state) && !isElsewhere;
+    const isMissedEmergency = isUnansweredEmergency(state) && !isElsewhere && !isOfferedByOtherNode(state);
     // A connected call has probably finished, and only its BYE was missed. That is not enough for an emergency (`onEnded`).
     const isServed = cause === 'the SIP engine has lost the call' && state.name === 'talking';
     const { callbacks } = this.#options;

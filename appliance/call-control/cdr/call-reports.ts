@@ -38,8 +38,6 @@ interface OpenReport {
 }
 
 const FINDINGS_MAX = 12;
-/** The causes of a leg's end in which the party had no part. */
-const OWN_CAUSES = ['sent elsewhere', 'internal error'];
 
 function legAudioOf([party, figures]: readonly [ReportParty, AudioFigures]): LegAudio {
   const { codec, lossPercent, jitterMs } = figures;
@@ -136,8 +134,9 @@ export class CallReports {
   #onEnded(call: CallState, event: LegEnded): void {
     const open = this.#open.get(call.callId);
     const leg = [call.caller, call.other].find((one) => one?.legId === event.legId);
-    if (open === undefined || leg === undefined || call.name === 'ended' || OWN_CAUSES.includes(event.cause))
-      return;
+    // The party had no part in an end that Wardline has chosen, unless its leg was lost.
+    const isOwn = event.by === 'wardline' && event.isLost !== true;
+    if (open === undefined || leg === undefined || call.name === 'ended' || isOwn) return;
     const party = reportPartyOf(call, leg);
     const diagnosis = diagnoseHangUp({ ...event, isAbnormal: event.by === 'network' });
     open.leaving = { ...party, isDropped: diagnosis !== undefined };

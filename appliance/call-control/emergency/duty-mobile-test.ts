@@ -6,12 +6,15 @@ import { AcceptancePrompt, type AcceptancePromptOptions } from '../calls/accepta
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { Route } from '../calls/call-session.js';
 import type { LegClaims, LegOwner } from '../calls/leg-router.js';
-import type { CallState } from '../calls/model/call-types.js';
+import type { CallState, Target } from '../calls/model/call-types.js';
 import { openCall } from '../calls/model/next-call-state.js';
 import type { MediaLeg, MediaPort } from '../ports/media-port.js';
 import type { LegEvent, RefusalDetails, SignallingPort } from '../ports/signalling-port.js';
 import type { DestinationResolver } from '../routing/destination-resolver.js';
 import type { TrunkSelector } from '../trunks/trunk-selector.js';
+import type { ExternalLines } from './external-lines.js';
+import type { OwnCalls } from './own-calls.js';
+import type { OwnLegList } from './own-leg-list.js';
 
 export interface DutyMobileTestOptions extends AcceptancePromptOptions {
   readonly node: string;
@@ -19,6 +22,9 @@ export interface DutyMobileTestOptions extends AcceptancePromptOptions {
   readonly calls: Pick<CallRegistry, 'newMediaCallId'>;
   readonly legs: LegClaims;
   readonly destinations: Pick<DestinationResolver, 'find'>;
+  readonly externalLines: Pick<ExternalLines, 'isFull'>;
+  readonly ownCalls: Pick<OwnCalls, 'hasReturned' | 'tell'>;
+  readonly ownLegs: Pick<OwnLegList, 'followTest' | 'local'>;
   readonly trunkSelector: TrunkSelector;
   readonly nextCallId: () => string;
   readonly media: MediaPort;
@@ -31,6 +37,8 @@ export interface DutyMobileTestOptions extends AcceptancePromptOptions {
  */
 export const OUTSIDE_NUMBER = '+8613800138000';
 const NO_ANSWER = new Set([480, 487]);
+
+type Called = DutyMobileResult & { readonly refusal?: RefusalDetails | undefined };
 
 export class DutyMobileTest {
   readonly #options: DutyMobileTestOptions;
@@ -55,9 +63,11 @@ export class DutyMobileTest {
     const refusals: DutyMobileRefusal[] = [];
     for (const [index, trunkId] of target.trunkIds.entries()) {
       const call = this.#describeCall(trunkId, callerNumber);
-      const route = destinations.find({ ...target, trunkIds: target.trunkIds.slice(index) }, call);
+      const rest = { ...target, trunkIds: target.trunkIds.slice(index) };
+      const route = destinations.find(rest, call);
       if (route?.needsAcceptance !== true) continue;
-      const { refusal, ...called } = await this.#call(call, route);
+      if (this.#options.externalLines.isFull) return { outcome: 'inUse' };
+      const { refusal, ...called } = await this.#watch(call, rest, route);
       result = { ...called, trunkId };
       if (result.outcome !== 'failed') break;
       const { status } = result;
@@ -94,10 +104,22 @@ export class DutyMobileTest {
       await clock.sleep((await media.play(leg, [], { file })).lengthMs, hungUp);
   }
 
-  async #call(
-    call: CallState,
-    { media: profile, ...route }: Route,
-  ): Promise<DutyMobileResult & { readonly refusal?: RefusalDetails | undefined }> {
+  /** Makes the leg known as one of Wardline's own, so that it is recognised if it comes back. */
+  async #watch(call: CallState, target: Target, route: Route): Promise<Called> {
+    const { ownLegs, ownCalls } = this.#options;
+    const { legId } = call.caller;
+    ownLegs.followTest({
+      ...call,
+      ringing: { [legId]: { legId, target, offerId: undefined, hasRung: false } },
+    });
+    const called = await this.#call(call, route);
+    const leg = ownLegs.local.find((one) => one.legId === legId);
+    if (leg !== undefined && called.outcome === 'accepted') ownCalls.tell({ what: 'accepted', leg });
+    ownLegs.followTest({ ...call, name: 'ended' });
+    return ownCalls.hasReturned(legId) ? { outcome: 'loops' } : called;
+  }
+
+  async #call(call: CallState, { media: profile, ...route }: Route): Promise<Called> {
     const { legs, media, signalling, log } = this.#options;
     const { legId } = call.caller;
     const leg = { mediaCallId: call.mediaCallId, legTag: legId, homeNodeId: call.homeNodeId };

@@ -3,7 +3,8 @@
  * or with an outcome in the list of emergencies.
  */
 import type { Clock } from '#cluster/base/clock.js';
-import { listWordCodes, type AgentWord } from '#cluster/schema/emergencies.js';
+import type { AuditEntry } from '#cluster/contracts/audit.js';
+import { isAgentWord, listWordCodes, type AgentWord } from '#cluster/schema/emergencies.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
 import type { Acd } from '../acd/acd.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
@@ -13,7 +14,7 @@ import type { CallRegistry } from '../calls/call-registry.js';
 import type { CallSession } from '../calls/call-session.js';
 import { findEmergencyLeg } from '../calls/model/call-attendance.js';
 import { findHelperLeg, listHelperLegs } from '../calls/model/call-outcome.js';
-import type { CallState, EmergencyOutcome, Leg } from '../calls/model/call-types.js';
+import type { CallOrigin, CallState, Leg, Party } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import { findTieNodeId } from '../calls/model/tie-trunk.js';
 import type { Triggers } from '../routing/triggers.js';
@@ -25,12 +26,21 @@ export interface EmergencyClosingOptions {
   readonly calls: Pick<CallRegistry, 'sessions'>;
   readonly acd: Pick<Acd, 'state'>;
   readonly callbacks: Pick<CallbackService, 'giveUp'>;
-  readonly seats: Pick<SeatRegistry, 'findLastCallId'>;
+  readonly seats: Pick<SeatRegistry, 'agentOf' | 'findLastCallId'>;
   readonly triggers: Pick<Triggers, 'undo'>;
   readonly feed: Pick<EmergencyFeed, 'close' | 'findEnded'>;
+  /** Passes a word on to the node that has offered the call. */
+  readonly tellOrigin: (origin: CallOrigin, word: AgentWord) => void;
+  readonly onAudit: (entry: AuditEntry) => void;
   /** Whether the call is being adopted and cannot be changed yet. */
   readonly isExpected: (callId: string) => boolean;
   readonly clock: Clock;
+}
+
+interface Word {
+  readonly kind: AgentWord;
+  /** Undefined if it was given at another node, which has audited it. */
+  readonly by?: Party;
 }
 
 /** The word of each key that follows a `#`. */
@@ -46,10 +56,16 @@ export class EmergencyClosing {
   readonly #options: EmergencyClosingOptions;
   /** When the helper pressed `#`, if that was the last key. */
   readonly #firstKeyMs = new WeakMap<CallSession, number>();
+  #wordsAudited = 0;
 
   constructor(options: EmergencyClosingOptions) {
     this.#options = options;
     options.events.on('dtmf', this.#onDigit.bind(this));
+    // A word can lapse while the call lasts, so the other node is told only at its end.
+    options.events.on('ended', ({ call: { origin, word } }) => {
+      if (origin !== undefined && word !== undefined && isAgentWord(word.kind))
+        options.tellOrigin(origin, word.kind);
+    });
   }
 
   /**
@@ -89,6 +105,11 @@ export class EmergencyClosing {
     return 'dispositionOk';
   }
 
+  /** @returns false if the call has not ended here yet, or is unknown. */
+  onWordOfOtherNode(callId: string, kind: AgentWord): boolean {
+    return !this.#options.calls.sessions.has(callId) && this.#sayAfterCall(callId, { kind });
+  }
+
   /** The agent may have hung up on a caller who is now ringing again. Once a colleague has the caller, the word is the colleague's. */
   #hasSay(call: CallState, seatId: string): boolean {
     const [own, helpers] = [findEmergencyLeg(call), listHelperLegs(call)];
@@ -101,7 +122,8 @@ export class EmergencyClosing {
     );
   }
 
-  #say(call: CallSession, word: EmergencyOutcome): void {
+  #say(call: CallSession, word: Word): void {
+    this.#audit(call.state.callId, word);
     if (word.kind === 'nuisance' || findEmergencyLeg(call.state) === undefined) {
       call.apply({ kind: 'emergencyClosed', word });
       return;
@@ -110,11 +132,11 @@ export class EmergencyClosing {
     if (word.kind === 'notEmergency') this.#options.triggers.undo(call.state.callId);
   }
 
-  #sayAfterCall(callId: string, word: EmergencyOutcome): boolean {
-    const { acd, feed } = this.#options;
+  #sayAfterCall(callId: string, word: Word): boolean {
+    const { acd, feed, tellOrigin } = this.#options;
     const ended = feed.findEnded(callId);
     if (ended === undefined) return false;
-    const { id } = ended.entry;
+    const { id } = ended.report.entry;
     const isAtPartner = Object.values(acd.state.entries).some(
       ({ callback, mediaNode }) => callback?.ofCallId === id && mediaNode !== acd.state.node,
     );
@@ -123,7 +145,29 @@ export class EmergencyClosing {
     // The first outcome stays, so the word must be reported before the end of a callback that is being dialled.
     feed.close(ended, word);
     this.close(id, false);
+    this.#audit(callId, word);
+    if (ended.origin !== undefined) tellOrigin(ended.origin, word.kind);
     return true;
+  }
+
+  /** An agent with only a desk phone has no account, so the entry names the seat and the agent. A doctor's mobile has a trunk. */
+  #audit(callId: string, { kind, by }: Word): void {
+    if (by === undefined) return;
+    const { acd, seats, onAudit, clock } = this.#options;
+    const [{ node }, wallMs] = [acd.state, Math.floor(clock.wallMs())];
+    const who =
+      by.kind === 'seat' ? { seat: by.seatId, agent: seats.agentOf(by.seatId) ?? '' } : { trunk: by.trunkId };
+    this.#wordsAudited += 1;
+    onAudit({
+      entryId: ['word', node, callId, wallMs, this.#wordsAudited].join('-'),
+      node,
+      wallMs,
+      actor: '',
+      action: 'emergencyWordGiven',
+      subject: callId,
+      outcome: 'done',
+      detail: { outcome: kind, ...who },
+    });
   }
 
   #listCalls(id: string): readonly CallSession[] {

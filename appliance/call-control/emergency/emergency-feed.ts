@@ -16,7 +16,7 @@ import type { Acd } from '../acd/acd.js';
 import type { CallEvents } from '../calls/call-events.js';
 import { findEmergencyLeg } from '../calls/model/call-attendance.js';
 import { hasTalked } from '../calls/model/call-outcome.js';
-import type { CallState, EmergencyOutcome as CallOutcome } from '../calls/model/call-types.js';
+import type { CallOrigin, CallState, EmergencyOutcome as CallOutcome } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import { isOfferedByOtherNode } from '../calls/model/tie-trunk.js';
 
@@ -36,6 +36,11 @@ const CALLBACK_INTERVAL_MS = 2000;
 const ENDED_MAX = 1000;
 
 type Report = EmergencyReport<NewEmergency>;
+
+export interface EndedEmergency {
+  readonly report: Report;
+  readonly origin?: CallOrigin | undefined;
+}
 
 function outcomeOf({ kind }: CallOutcome): EmergencyOutcome {
   return kind === 'closed' ? 'endedByAgent' : kind;
@@ -58,7 +63,7 @@ export class EmergencyFeed {
   /** The last report about each live call, keyed by call ID. */
   readonly #reports = new Map<string, Report>();
   /** The emergency calls that a person has had and that have ended, keyed by call ID, oldest first. */
-  readonly #ended = new Map<string, Report>();
+  readonly #ended = new Map<string, EndedEmergency>();
   /** The entries whose callbacks were in the queue at the last look. */
   #calledBackIds: ReadonlySet<string> = new Set();
 
@@ -89,7 +94,7 @@ export class EmergencyFeed {
   }
 
   /** Returns what a word about an ended call applies to. After a takeover, the call is known from its waiting callback. */
-  findEnded(callId: string): Report | undefined {
+  findEnded(callId: string): EndedEmergency | undefined {
     const {
       callback,
       departmentId = '',
@@ -99,12 +104,12 @@ export class EmergencyFeed {
         one.emergency !== undefined && [one.callback?.ofCallId, one.callback?.attemptCallId].includes(callId),
     ) ?? {};
     const entry = callback && this.#entryOf(callback.ofCallId, callback.number, departmentId, arrivedWallMs);
-    return this.#ended.get(callId) ?? (entry && { entry });
+    return this.#ended.get(callId) ?? (entry && { report: { entry } });
   }
 
   /** @param ended From `findEnded`. */
-  close(ended: Report, word: CallOutcome): void {
-    this.#options.report({ ...ended, closing: this.#closingOf(word) });
+  close({ report }: EndedEmergency, word: CallOutcome): void {
+    this.#options.report({ ...report, closing: this.#closingOf(word) });
   }
 
   #follow(call: CallState): void {
@@ -117,7 +122,7 @@ export class EmergencyFeed {
     }
     const entry = (next ?? last)?.entry;
     if (name !== 'ended' || entry === undefined || (answeredWallMs ?? callback) === undefined) return;
-    this.#ended.set(callId, { entry, talkWallMs: openedWallMs });
+    this.#ended.set(callId, { report: { entry, talkWallMs: openedWallMs }, origin: call.origin });
     const [oldestId = ''] = this.#ended.keys();
     if (this.#ended.size > ENDED_MAX) this.#ended.delete(oldestId);
   }

@@ -165,7 +165,7 @@ export class EmergencySupervisor {
     for (const [nodeId, legId] of offered) {
       if (nodeIds.includes(nodeId)) continue;
       withdrawals.set(nodeId, (withdrawals.get(nodeId) ?? 0) + 1);
-      call.apply({ kind: 'tieDropped', legId });
+      call.apply({ kind: 'legWithdrawn', legId });
     }
     for (const nodeId of nodeIds) {
       const { count = 0, atMs = -Infinity } = offers.get(nodeId) ?? {};

@@ -3,12 +3,16 @@
  * sender has the site's secret. The header names no symptom, because a tie trunk falls back to UDP.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
+import type { AgentWord } from '#cluster/schema/emergencies.js';
 import type { Callback } from '../acd/model/queue-entry.js';
+import type { CallOrigin } from '../calls/model/call-types.js';
 
 export interface OfferedCall {
   readonly kind: 'call';
   /** The node that keeps the caller's leg. */
   readonly nodeId: string;
+  /** Release 1.3 omits it. */
+  readonly origin?: CallOrigin;
   /** The trunk on which the call arrived, and on which a callback is made; empty for a call from a seat. */
   readonly trunkId: string;
   readonly number: string;
@@ -25,21 +29,30 @@ export interface OfferedCallback extends Pick<Callback, 'number' | 'trunkId' | '
   readonly waitedMs: number;
 }
 
+/** What an agent has said about a call that the receiver had offered. */
+interface ReturnedWord {
+  readonly kind: 'word';
+  readonly callId: string;
+  readonly word: AgentWord;
+}
+
+type HandOver = OfferedCall | OfferedCallback | ReturnedWord;
+
 function sign(key: Buffer, text: string): string {
   return createHmac('sha256', key).update(text).digest('base64url');
 }
 
-export function writeHandOver(key: Buffer, offered: OfferedCall | OfferedCallback): string {
+export function writeHandOver(key: Buffer, offered: HandOver): string {
   const payload = Buffer.from(JSON.stringify(offered)).toString('base64url');
   return `${payload}.${sign(key, payload)}`;
 }
 
 /** @returns Undefined unless a node of this site has written the value. */
-export function readHandOver(key: Buffer, value: string): OfferedCall | OfferedCallback | undefined {
+export function readHandOver(key: Buffer, value: string): HandOver | undefined {
   const [payload = '', signature = ''] = value.split('.');
   const [given, expected] = [Buffer.from(signature), Buffer.from(sign(key, payload))];
   if (given.length !== expected.length || !timingSafeEqual(given, expected)) return undefined;
-  return JSON.parse(Buffer.from(payload, 'base64url').toString()) as OfferedCall | OfferedCallback;
+  return JSON.parse(Buffer.from(payload, 'base64url').toString()) as HandOver;
 }
 
 /** Returns the SIP user at which the nodes call each other. An outsider who does not know it learns nothing by OPTIONS. */

@@ -12,7 +12,7 @@ import type { CallbackCalls } from '../callbacks/callback-calls.js';
 import type { CallbackService } from '../callbacks/callback-service.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { CallSession } from '../calls/call-session.js';
-import type { LegOwner, LegRouter } from '../calls/leg-router.js';
+import type { LegEnded, LegOwner, LegRouter } from '../calls/leg-router.js';
 import { adoptCall } from '../calls/model/adopt-call.js';
 import { guestLegsOf, guestsOf } from '../calls/model/call-guests.js';
 import type { CallState } from '../calls/model/call-types.js';
@@ -96,10 +96,10 @@ export class CallRecovery {
   /** Local calls that have been reported to the partner as unanswered. */
   readonly #unanswered = new Set<string>();
   /**
-   * The partner's callers whose INVITE arrived before their call state, keyed by leg ID. `cause` is set if the leg has
+   * The partner's callers whose INVITE arrived before their call state, keyed by leg ID. `ended` is set if the leg has
    * since ended.
    */
-  readonly #earlyInvites = new Map<string, { cause?: string }>();
+  readonly #earlyInvites = new Map<string, { ended?: LegEnded }>();
   /** Queue entries of adopted calls that have not been re-enqueued yet. */
   readonly #adoptedQueueEntries = new Map<string, QueueEntry>();
   /** Timers that release the held seats, keyed by the reason for the hold. */
@@ -114,7 +114,7 @@ export class CallRecovery {
   readonly #earlyInviteOwner: LegOwner = {
     onLeg: (event) => {
       const early = this.#earlyInvites.get(event.legId);
-      if (early !== undefined && event.kind === 'ended') early.cause = event.cause;
+      if (early !== undefined && event.kind === 'ended') early.ended = event;
     },
   };
 
@@ -154,13 +154,13 @@ export class CallRecovery {
    */
   #holdEarlyInvite(incoming: IncomingCall): void {
     const { legId } = incoming;
-    const early: { cause?: string } = {};
+    const early: { ended?: LegEnded } = {};
     this.#earlyInvites.set(legId, early);
     this.#options.legs.claim(legId, this.#earlyInviteOwner);
     this.#options.clock.schedule(CALL_STATE_TIMEOUT_MS, () => {
       if (this.#earlyInvites.get(legId) !== early) return;
       this.#dropEarlyInvite(legId);
-      if (early.cause === undefined) this.#options.inbound.routeSafely(incoming);
+      if (early.ended === undefined) this.#options.inbound.routeSafely(incoming);
     });
   }
 
@@ -335,8 +335,8 @@ export class CallRecovery {
     const early = this.#earlyInvites.get(caller.legId);
     if (early !== undefined) {
       this.#dropEarlyInvite(caller.legId);
-      if (early.cause === undefined) this.#onInviteRedelivered(callId);
-      else this.#endMissedCall(call, early.cause !== 'sent elsewhere');
+      if (early.ended === undefined) this.#onInviteRedelivered(callId);
+      else this.#endMissedCall(call, early.ended.isElsewhere !== true);
       return;
     }
     this.#awaitingInvite.add(callId);

@@ -14,6 +14,7 @@ import { openCall } from '../calls/model/next-call-state.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import type { CallObserver } from '../cdr/call-observer.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
+import { LOOP_DETECTED, type OwnCalls } from '../emergency/own-calls.js';
 import type { TieTrunks } from '../emergency/tie-trunks.js';
 import type { IvrApplication } from '../ivr/ivr-application.js';
 import type { Diversion, IncomingCall, SignallingPort } from '../ports/signalling-port.js';
@@ -46,6 +47,7 @@ export interface InboundHandlerOptions {
   readonly ivr: Pick<IvrApplication, 'start'>;
   readonly screening: Pick<CallScreening, 'intercept'>;
   readonly pickup: Pick<CallPickup, 'claims'>;
+  readonly ownCalls: Pick<OwnCalls, 'claims'>;
   readonly ties: Pick<TieTrunks, 'claims'>;
   readonly rejectedEmergencies: Pick<RejectedEmergencies, 'onEnded'>;
   readonly tests: Pick<TestCalls, 'acceptsMark' | 'claims'>;
@@ -96,7 +98,24 @@ export class InboundHandler {
       return;
     }
     if (peer.kind === 'seat' && pickup.claims(incoming, peer.seat, this.#homeNodeIdOf(localAddress))) return;
-    if (!tests.claims(incoming, peer)) this.#routeFrom(incoming, peer);
+    if (!tests.claims(incoming, peer) && !this.#mayBeOwnCall(incoming, peer)) this.#routeFrom(incoming, peer);
+  }
+
+  /** A copy gets a CDR without a department, which keeps it out of the missed calls. */
+  #mayBeOwnCall(incoming: IncomingCall, peer: Peer): boolean {
+    return (
+      peer.kind === 'trunk' &&
+      this.#options.ownCalls.claims(incoming, {
+        onCopy: () => {
+          this.#recordRejected(incoming, peer, LOOP_DETECTED);
+        },
+        onReal: () => {
+          this.#safely(incoming.legId, () => {
+            this.#routeFrom(incoming, peer);
+          });
+        },
+      })
+    );
   }
 
   /** Like `route`, for use in a timer. Never throws. */

@@ -167,6 +167,8 @@ export type LegEvent =
       readonly by: EndedBy;
       /** The leg was dropped rather than hung up: the party is unreachable or no longer knows the dialog. */
       readonly isLost?: boolean;
+      /** The SIP engine has taken the INVITE back, and the call continues at the partner or the external number. */
+      readonly isElsewhere?: boolean;
       /** The Reason header of the BYE. */
       readonly text?: string;
     };

@@ -8,6 +8,8 @@ import type { PickupRequest, RingingCall } from '../transfers/call-pickup.js';
 import type { SeatCommand } from '../routing/model/feature-codes.js';
 import type { ReplacedDialog } from '../ports/signalling-port.js';
 import type { TestMessage } from '../diagnostics/model/test-protocol.js';
+import type { OwnLeg } from '../emergency/model/own-legs.js';
+import type { OwnCallNews } from '../emergency/own-calls.js';
 import type { LinesInUse } from '../trunks/trunk-capacity.js';
 import type { ServiceRoute } from '../trunks/trunk-registration.js';
 import type { QueueMessage } from '../acd/model/queue-messages.js';
@@ -55,6 +57,9 @@ export type PartnerMessage =
   | ({ readonly kind: 'serviceRoute' } & ServiceRoute)
   /** The caller with this number has been served or queued by the sender, so the receiver must not call back. */
   | { readonly kind: 'callbackOver'; readonly number: string }
+  /** The outside legs that the sender has dialled by itself. */
+  | { readonly kind: 'ownLegs'; readonly legs: readonly OwnLeg[] }
+  | { readonly kind: 'ownCallNews'; readonly news: OwnCallNews }
   | TestMessage;
 
 /** Messages about rtpengine replicas. */
@@ -71,6 +76,8 @@ const URGENT: ReadonlySet<PartnerMessage['kind']> = new Set([
   'outcome',
   'givenLeg',
   'pickupResult',
+  'ownLegs',
+  'ownCallNews',
   'testNotice',
 ]);
 
@@ -116,6 +123,8 @@ const FIELDS: Readonly<Record<PartnerMessage['kind'], Readonly<Record<string, st
   lines: { lines: 'object' },
   serviceRoute: { key: 'string', route: 'string' },
   callbackOver: { number: 'string' },
+  ownLegs: { legs: 'object' },
+  ownCallNews: { news: 'object' },
   testNotice: { testId: 'string', number: 'string', callerId: 'string', forMs: 'number' },
   testReturn: { testId: 'string', state: 'string' },
   testResult: { status: 'object' },

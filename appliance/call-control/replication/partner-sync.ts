@@ -18,6 +18,8 @@ import type { DispatchEvent, DispatchState } from '../acd/model/dispatch-types.j
 import type { QueueEntry } from '../acd/model/queue-entry.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
+import type { OwnLeg } from '../emergency/model/own-legs.js';
+import type { OwnCallNews } from '../emergency/own-calls.js';
 import type { LinesInUse } from '../trunks/trunk-capacity.js';
 import type { ServiceRoute } from '../trunks/trunk-registration.js';
 import type { QueueMessage } from '../acd/model/queue-messages.js';
@@ -52,6 +54,8 @@ export interface PartnerOptions {
   readonly clock: Clock;
   readonly log: Log;
   readonly tests: Pick<TestCalls, 'onNotice' | 'onReturn' | 'onResult'>;
+  readonly onOwnLegs: (legs: readonly OwnLeg[]) => void;
+  readonly onOwnCallNews: (news: OwnCallNews) => void;
   readonly transfers: Pick<AttendedTransfers, 'give' | 'onDetachedLeg' | 'onTaken'>;
   readonly onPickup: CallPickup['serve'];
   readonly onReplicas: (message: ReplicaMessage) => void;
@@ -87,6 +91,8 @@ type ForwardedMessage =
           | 'serviceRoute'
           | 'ringing'
           | 'callbackOver'
+          | 'ownLegs'
+          | 'ownCallNews'
           | 'testNotice'
           | 'testReturn'
           | 'testResult';
@@ -310,6 +316,8 @@ export class Partner {
       case 'serviceRoute':
       case 'ringing':
       case 'callbackOver':
+      case 'ownLegs':
+      case 'ownCallNews':
       case 'testNotice':
       case 'testReturn':
       case 'testResult':
@@ -353,6 +361,12 @@ export class Partner {
         break;
       case 'callbackOver':
         onCallbackOver(message.number);
+        break;
+      case 'ownLegs':
+        this.#options.onOwnLegs(message.legs);
+        break;
+      case 'ownCallNews':
+        this.#options.onOwnCallNews(message.news);
         break;
       case 'testNotice':
         tests.onNotice(message);

@@ -3,6 +3,7 @@ import type { BlfNotifier } from '../agents/blf-notifier.js';
 import type { PhoneRequests } from '../agents/phone-requests.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
+import type { OwnLegList } from '../emergency/own-leg-list.js';
 import type { Admission } from '../inbound/admission.js';
 import type { TrunkCapacity } from '../trunks/trunk-capacity.js';
 import type { TrunkRegistrar } from '../trunks/trunk-registration.js';
@@ -12,6 +13,7 @@ interface SyncedParts {
   readonly calls: Pick<CallRegistry, 'states'>;
   readonly admission: Pick<Admission, 'isDraining'>;
   readonly lines: Pick<TrunkCapacity, 'inUse'>;
+  readonly ownLegs: Pick<OwnLegList, 'local'>;
   readonly registrar: Pick<TrunkRegistrar, 'serviceRoutes'>;
   readonly blf: Pick<BlfNotifier, 'ringing'>;
   readonly phones: Pick<PhoneRequests, 'dialling'>;
@@ -22,6 +24,7 @@ export function buildSyncMessages({
   calls,
   admission,
   lines,
+  ownLegs,
   registrar,
   blf,
   phones,
@@ -31,6 +34,7 @@ export function buildSyncMessages({
   return [
     { kind: 'drained', isDrained: admission.isDraining },
     { kind: 'lines', lines: lines.inUse },
+    { kind: 'ownLegs', legs: ownLegs.local },
     { kind: 'ringing', seatIds: blf.ringing },
     { kind: 'dialling', seatIds: phones.dialling },
     ...unanswered.map(({ callId, sipCallId }) => ({ kind: 'unanswered', callId, sipCallId }) as const),

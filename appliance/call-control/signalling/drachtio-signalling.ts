@@ -101,6 +101,11 @@ export class DrachtioSignalling implements SignallingPort {
         this.#incoming.onInvite(request, response, listener);
       }),
     );
+    this.#srf.cancel(
+      this.#guarded((request) => {
+        this.#incoming.onWithdrawn(request);
+      }),
+    );
     this.#srf.register(
       this.#guarded((request, response) => {
         this.#outOfDialog.onRegister(request, response, listener);

@@ -17,7 +17,7 @@ import {
   sdpIn,
   sinceTimeOfDay,
 } from './sip-values.js';
-import type { SrfApi, SrfDialog, SrfMessage, SrfRequest, SrfResponse } from './srf-types.js';
+import type { SrfApi, SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';
 
 export interface IncomingLegsOptions {
   readonly srf: SrfApi;
@@ -81,6 +81,17 @@ export class IncomingLegs {
       isUnreadable: isUnreadable(request.body ?? '', header(request, 'Content-Disposition')),
       waitedMs: sinceTimeOfDay(request.stackTime, this.#options.clock.wallMs()),
     });
+  }
+
+  /** Handles the engine's notice that it has sent an INVITE to its fallback. An ordinary CANCEL follows, and finds no leg. */
+  onWithdrawn(cancel: SrfRequest): void {
+    const sipCallId = cancel.get('Call-ID');
+    const leg = [...this.#legs.values()].find(
+      ({ incoming }) => incoming?.request.get('Call-ID') === sipCallId,
+    );
+    if (leg === undefined || cancel.source !== 'application') return;
+    delete leg.incoming;
+    this.#legs.ended(leg.legId, { cause: 'sent elsewhere', by: 'wardline', isElsewhere: true });
   }
 
   ringBack(legId: string, early?: EarlyMedia): void {
@@ -324,15 +335,10 @@ export class IncomingLegs {
         this.#options.log.error({ err: error, leg: leg.legId }, 'failed to answer an early UPDATE');
       });
     });
-    request.on('cancel', (cancel: SrfMessage) => {
+    request.on('cancel', () => {
       if (leg.incoming === undefined) return;
       delete leg.incoming;
-      // Our own engine cancels an INVITE that it has rerouted to the fallback.
-      const isElsewhere = header(cancel, 'Reason')?.includes('Sent elsewhere') === true;
-      this.#legs.ended(
-        leg.legId,
-        isElsewhere ? { cause: 'sent elsewhere', by: 'wardline' } : { cause: 'cancelled', by: 'party' },
-      );
+      this.#legs.ended(leg.legId, { cause: 'cancelled', by: 'party' });
     });
   }
 }

@@ -18,7 +18,7 @@ export interface SrfMessage {
 
 export interface SrfRequest extends SrfMessage, EventEmitter {
   readonly method: string;
-  /** `application` for a BYE that the engine has sent on its own initiative. */
+  /** `application` for a BYE or CANCEL that the engine has sent on its own initiative. */
   readonly source: 'network' | 'application';
   readonly uri: string;
   readonly protocol: string;
@@ -95,6 +95,7 @@ export interface SrfApi extends EventEmitter {
     callback: (error: Error | null, request: SrfRequest | undefined) => void,
   ): void;
   invite(handler: RequestHandler): void;
+  cancel(handler: RequestHandler): void;
   register(handler: RequestHandler): void;
   options(handler: RequestHandler): void;
   subscribe(handler: RequestHandler): void;

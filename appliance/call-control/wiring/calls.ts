@@ -163,6 +163,7 @@ export function wireInbound(
   const inbound = new InboundHandler({
     rejectedEmergencies,
     pickup,
+    ownCalls: { claims: (incoming, verdicts) => later().ownCalls.claims(incoming, verdicts) },
     ties: { claims: (incoming) => later().ties.claims(incoming) },
     screening: { intercept: (call, plan) => later().screening.intercept(call, plan) },
     ivr: { start: (call, plan) => later().ivr.start(call, plan) },

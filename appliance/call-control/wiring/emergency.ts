@@ -5,9 +5,51 @@ import { DutyMobileTest } from '../emergency/duty-mobile-test.js';
 import { EmergencyClosing } from '../emergency/emergency-closing.js';
 import { EmergencyFeed } from '../emergency/emergency-feed.js';
 import { EmergencySupervisor } from '../emergency/emergency-supervisor.js';
+import { ExternalLines } from '../emergency/external-lines.js';
+import { OwnCalls } from '../emergency/own-calls.js';
+import { OwnLegList } from '../emergency/own-leg-list.js';
 import { PhoneWatch } from '../emergency/phone-watch.js';
 import { TieTrunks } from '../emergency/tie-trunks.js';
-import type { CallControlOptions, Parts } from './parts.js';
+import type { CallControlOptions, Later, Parts } from './parts.js';
+
+/** Wires the limits on the calls that Wardline makes, and the recognition of those that come back. */
+export function wireOwnCalls(
+  { telephony, signalling, clock, log }: CallControlOptions,
+  parts: Pick<Parts, 'acd' | 'calls' | 'dialPlan' | 'events' | 'legs' | 'trunkSelector'>,
+  later: Later,
+): Pick<Parts, 'externalLines' | 'ownCalls' | 'ownLegs'> {
+  const { acd, calls, dialPlan, events, legs, trunkSelector } = parts;
+  const normalise = dialPlan.normalise.bind(dialPlan);
+  const ownLegs = new OwnLegList({
+    telephony,
+    events,
+    normalise,
+    onPublish: (list) => {
+      later().partner.send({ kind: 'ownLegs', legs: list });
+    },
+    onChange: () => {
+      later().ownCalls.onLegsChanged();
+      later().externalLines.reviewSoon();
+    },
+    clock,
+  });
+  const ownCalls = new OwnCalls({
+    telephony,
+    events,
+    calls,
+    legs,
+    ownLegs,
+    normalise,
+    tellPartner: (news) => {
+      later().partner.send({ kind: 'ownCallNews', news });
+    },
+    signalling,
+    clock,
+    log,
+  });
+  const externalLines = new ExternalLines({ telephony, acd, calls, ownLegs, ownCalls, trunkSelector, clock });
+  return { externalLines, ownCalls, ownLegs };
+}
 
 export function wireEmergencyFeed(
   { telephony, onEmergency, clock }: CallControlOptions,
@@ -34,6 +76,7 @@ export function wireEmergencies(
     | 'callbacks'
     | 'calls'
     | 'dialPlan'
+    | 'emergencyClosing'
     | 'events'
     | 'legs'
     | 'partner'
@@ -58,6 +101,7 @@ export function wireEmergencies(
     callbacks,
     isOutOfService,
     callbackCalls,
+    onWord: (callId, word) => parts.emergencyClosing.onWordOfOtherNode(callId, word),
     signalling,
     clock,
     log,
@@ -92,7 +136,7 @@ export function wireEmergencies(
 
 /** Wires the ways in which an emergency ends, and the test of the external number. */
 export function wireEmergencyOutcomes(
-  { node, telephony, nextCallId, media, signalling, prompts, clock, log }: CallControlOptions,
+  { node, telephony, onAudit, nextCallId, media, signalling, prompts, clock, log }: CallControlOptions,
   parts: Pick<
     Parts,
     | 'acd'
@@ -102,12 +146,16 @@ export function wireEmergencyOutcomes(
     | 'destinations'
     | 'emergencyFeed'
     | 'events'
+    | 'externalLines'
     | 'legs'
+    | 'ownCalls'
+    | 'ownLegs'
     | 'recovery'
     | 'seats'
     | 'triggers'
     | 'trunkSelector'
   >,
+  later: Later,
 ): Pick<Parts, 'emergencyClosing' | 'dutyMobileTest'> {
   const { acd, callbackCalls, callbacks, calls, destinations, events, legs, recovery, trunkSelector } = parts;
   // This follows the listeners that request callbacks for particular causes, and covers all other causes.
@@ -125,6 +173,8 @@ export function wireEmergencyOutcomes(
       seats: parts.seats,
       triggers: parts.triggers,
       feed: parts.emergencyFeed,
+      tellOrigin: (origin, word) => void later().ties.sendWord(origin, word),
+      onAudit,
       isExpected,
       clock,
     }),
@@ -134,6 +184,9 @@ export function wireEmergencyOutcomes(
       calls,
       legs,
       destinations,
+      externalLines: parts.externalLines,
+      ownCalls: parts.ownCalls,
+      ownLegs: parts.ownLegs,
       trunkSelector,
       nextCallId,
       media,

@@ -103,6 +103,7 @@ function isolate(
     nextCallId: () => CALL_ID,
     credentialsOf: nothing,
     onLogin: nothing,
+    onAudit: nothing,
     onEmergency: nothing,
     onAgentState: nothing,
     onReplicas: nothing,

@@ -9,10 +9,13 @@ import type { CallControlOptions, Parts, Later } from './parts.js';
 /** Creates the synchronisation with the partner. */
 export function wirePartner(
   options: CallControlOptions,
-  parts: Pick<Parts, 'acd' | 'seats' | 'lines' | 'registrar' | 'callbackCalls' | 'blf' | 'tests'>,
+  parts: Pick<
+    Parts,
+    'acd' | 'seats' | 'lines' | 'registrar' | 'callbackCalls' | 'blf' | 'tests' | 'ownCalls' | 'ownLegs'
+  >,
   later: Later,
 ): Pick<Parts, 'partner' | 'hasPartner'> {
-  const { acd, seats, lines, registrar, callbackCalls, blf, tests } = parts;
+  const { acd, seats, lines, registrar, callbackCalls, blf, tests, ownCalls, ownLegs } = parts;
   const { clock, log } = options;
   const hasPartner = options.partner !== undefined;
   const partner = new Partner({
@@ -38,7 +41,10 @@ export function wirePartner(
     onRinging: blf.onPartnerRinging.bind(blf),
     onPartnerQueueEntry: callbackCalls.onPartnerQueueEntry.bind(callbackCalls),
     onCallbackOver: callbackCalls.onPartnerCallbackOver.bind(callbackCalls),
+    onOwnLegs: ownLegs.onPartner.bind(ownLegs),
+    onOwnCallNews: ownCalls.onNews.bind(ownCalls),
     onCallersUnknown: () => {
+      ownLegs.onPartner([]);
       blf.onPartnerRinging([]);
       seats.setDialling('atPartner', []);
       later().recovery.onPartnerCallersUnknown();

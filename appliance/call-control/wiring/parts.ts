@@ -1,5 +1,6 @@
 /** What call control is given, the parts that are made from it, and the builder that collects them. */
 import type { Clock } from '#cluster/base/clock.js';
+import type { AuditEntry } from '#cluster/contracts/audit.js';
 import type { Log } from '#cluster/base/log.js';
 import type { EmergencyReport, NewEmergency } from '#cluster/schema/emergencies.js';
 import type { SipEndpoint } from '#firmware-config/derive/site-nodes.js';
@@ -46,6 +47,9 @@ import type { TonePartyPort } from '../ports/tone-party-port.js';
 import type { Dialer } from '../dialer/dialer.js';
 import type { OutboundRings } from '../dialer/outbound-rings.js';
 import type { CallbackHandOver } from '../emergency/callback-hand-over.js';
+import type { ExternalLines } from '../emergency/external-lines.js';
+import type { OwnCalls } from '../emergency/own-calls.js';
+import type { OwnLegList } from '../emergency/own-leg-list.js';
 import type { DutyMobileTest } from '../emergency/duty-mobile-test.js';
 import type { EmergencyClosing } from '../emergency/emergency-closing.js';
 import type { EmergencyFeed } from '../emergency/emergency-feed.js';
@@ -133,6 +137,8 @@ export interface CallControlOptions {
   readonly onLogin: (login: LoginRecord) => void;
   /** Writes the time that an agent spent in a state to the store, without waiting. */
   readonly onAgentState: (record: AgentStateRecord) => void;
+  /** Writes to the audit log, without waiting. */
+  readonly onAudit: (entry: AuditEntry) => void;
   /** Writes to the list of emergencies, without waiting. */
   readonly onEmergency: (report: EmergencyReport<NewEmergency>) => void;
   readonly liveRecords: Pick<LiveRecordsPort, 'put' | 'remove'>;
@@ -182,6 +188,7 @@ export interface Parts {
   readonly emergencies: EmergencySupervisor;
   readonly engine: EngineStatus;
   readonly demoPhone: DemoPhone | undefined;
+  readonly externalLines: ExternalLines;
   readonly flowDestinations: FlowDestinations;
   readonly hasPartner: boolean;
   readonly identity: ConnectedIdentity;
@@ -192,6 +199,8 @@ export interface Parts {
   readonly lines: TrunkCapacity;
   readonly load: OverloadControl;
   readonly outboundRings: OutboundRings;
+  readonly ownCalls: OwnCalls;
+  readonly ownLegs: OwnLegList;
   readonly partner: Partner;
   readonly peers: Peers;
   readonly phoneControl: PhoneControl;

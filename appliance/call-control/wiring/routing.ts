@@ -136,11 +136,11 @@ export function wireQueue(
   options: CallControlOptions,
   parts: Pick<
     Parts,
-    'calls' | 'acd' | 'seats' | 'dialPlan' | 'trunkSelector' | 'callbacks' | 'triggers' | 'blf' | 'partner'
+    'calls' | 'acd' | 'seats' | 'dialPlan' | 'externalLines' | 'callbacks' | 'triggers' | 'blf' | 'partner'
   >,
   later: Later,
 ): Pick<Parts, 'queue'> {
-  const { calls, acd, seats, dialPlan, trunkSelector, callbacks, triggers, blf, partner } = parts;
+  const { calls, acd, seats, dialPlan, externalLines, callbacks, triggers, blf, partner } = parts;
   const { node, telephony, prompts, clock } = options;
   const queue = new AcdBridge({
     node,
@@ -152,7 +152,7 @@ export function wireQueue(
     prompts,
     seats,
     blf,
-    trunkSelector,
+    externalLines,
     callbacks,
     partner,
     takeAdoptedEntry: (callId) => later().recovery.takeAdoptedEntry(callId),

@@ -127,6 +127,7 @@ const FALLBACK_TARGET = object(
 const FALLBACK = object({
   afterMs: milliseconds(2000, 100),
   triedMs: milliseconds(1000, 100),
+  callsMax: integer(1, 10_000, 'calls'),
   registeredAs: list(HEADER_TEXT),
   routes: list(
     object({ users: requiredList(HEADER_TEXT), targets: requiredList(FALLBACK_TARGET) }, [

@@ -153,6 +153,8 @@ export interface FallbackConfig {
   readonly afterMs: number;
   /** How long to wait for any response from a target. */
   readonly triedMs: number;
+  /** The most calls that ring at targets other than the partner at one time. Unlimited if absent. */
+  readonly callsMax?: number;
   /**
    * User parts of the Contacts that we registered with other servers. For calls to these users, the dialled number is
    * in the To header.

@@ -119,9 +119,9 @@ export function writeDialogMessage(messageId: string, notice: DialogNotice): Con
 }
 
 /**
- * Reports that the engine itself ended the dialog. `sip` is the BYE it sent; the application reads its Reason header.
+ * Reports that the engine itself has ended a dialog or withdrawn an INVITE. `sip` is its BYE or CANCEL.
  */
-export function writeUnsolicitedBye(
+export function writeUnsolicited(
   messageId: string,
   notice: Omit<DialogNotice, 'transactionId'>,
 ): ControlReply {

@@ -56,6 +56,7 @@ export interface ProxyCallOptions {
   readonly replacing: (uri: string) => readonly ApplicationHeader[];
   /** Returns a destination's Request-URI. By default, only one that addresses this engine is replaced. */
   readonly requestUriOf: ((uri: string) => string) | undefined;
+  readonly admit: ((uri: string) => boolean) | undefined;
   /** Replaces the error response if every target has failed and the caller still waits. */
   readonly onExhausted: (() => void) | undefined;
   /** Sends a branch's request and routes the transaction's events to that branch. */
@@ -190,6 +191,10 @@ export class ProxyCall implements RequestProxy {
   #begin(number: number, target: ProxyTarget): void {
     const branch = new ProxyBranch(this, number);
     this.#branches[number] = branch;
+    if (this.#options.admit?.(target.uri) === false) {
+      branch.onLost(503);
+      return;
+    }
     const flows = target.flows ?? this.#options.context.routes.findFlows(target.uri);
     const go = (found: readonly SipFlow[]): void => {
       this.#beginOn(branch, target, found);

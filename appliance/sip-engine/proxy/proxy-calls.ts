@@ -150,6 +150,7 @@ export class ProxyCalls {
         return isPartner ? [...output, relayMark.make(message, uri, request.source)] : output;
       },
       requestUriOf,
+      admit: plan.admit,
       onExhausted: plan.onExhausted,
       send: this.#send.bind(this),
       onAnswered: () => {

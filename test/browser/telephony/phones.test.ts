@@ -101,6 +101,19 @@ spec('the Phones page of a new site', { deadlineMs: 120_000 }, (it) => {
       ['externalNumberDeclined', 'audioAdmitted'],
     );
 
+    options = { ...options, emergencyExternal: { trunkIds: ['main'], number: '13900001200' } };
+    answers.set('changeDevices', ({ change }: { change: DeviceChange }) => {
+      if (change.kind === 'changeOptions') options = change.options;
+      return { version: 2, phones: [] };
+    });
+    await pages.goTo('overview');
+    await pages.goTo('phones');
+    await page.getByRole('button', { name: 'Networks and policy' }).first().click();
+    await page.getByLabel('Calls at one time').fill('3');
+    await save();
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+    assert.equal(options.emergencyExternal, { trunkIds: ['main'], number: '13900001200', callsMax: 3 });
+
     answers.set('changeDevices', ({ change }: { change: DeviceChange }) => {
       if (change.kind === 'changeTrunk') line = change.trunk.line;
       return { version: 3, phones: [] };

@@ -223,6 +223,21 @@ const FAULTS: readonly Fault[] = [
       }),
   },
   {
+    line: 'emergency',
+    code: 'ALARM',
+    advice: /…0077\) is forwarded back/,
+    page: 'overview',
+    also: ['alarms'],
+    cause: (site) => raiseAlarm(site, 'calls.externalLoops', 'critical', { detail: '…0077' }),
+  },
+  {
+    line: 'emergency',
+    code: 'ALARM',
+    advice: /may be forwarded back/,
+    page: 'overview',
+    cause: (site) => raiseAlarm(site, 'calls.externalMayLoop', 'warning', { detail: '…0077' }),
+  },
+  {
     line: 'alarms',
     code: 'ALARM',
     page: 'overview',

@@ -38,6 +38,26 @@ spec('the duty mobile with real media', { deadlineMs: 60_000 }, (it) => {
       assert.equal(lab.control.queue.waiting, []);
     });
 
+  for (const diversion of [`<tel:${MOBILE}>;reason=unconditional;counter=1`, undefined])
+    it(`is recognised when it is forwarded back, ${diversion === undefined ? 'without' : 'with'} Diversion`, async (t) => {
+      const lab = await SipLab.open(t, { externalNumber: MOBILE });
+      const rtp = await lab.openRtp({ hz: 450 });
+      const patient = ['P-Asserted-Identity', '<sip:+8613800000482@127.0.0.1>'] as const;
+      lab.callIn(rtp, EMERGENCY_NUMBER, rtp.sdp(), [patient]);
+      const mobile = await lab.ringsAt(MOBILE, rtp);
+      const headers = diversion === undefined ? [patient] : [patient, ['Diversion', diversion] as const];
+      const copy = lab.callIn(rtp, EMERGENCY_NUMBER, rtp.sdp(), headers);
+      await waitFor('our leg is cancelled', () => mobile.received.some(({ method }) => method === 'CANCEL'));
+      if (diversion === undefined) copy.dialog.cancel(copy.invite!);
+      await copy.until(diversion === undefined ? 487 : 482);
+      await waitFor('there is an alarm', () => lab.control.ownCalls.alarms.length > 0);
+      assert.equal(lab.control.ownCalls.alarms, [{ code: 'externalLoops', detail: '…0077' }]);
+      assert.equal(
+        lab.control.queue.waiting.map(({ callback }) => callback),
+        [undefined],
+      );
+    });
+
   it('is tested in the same way', async (t) => {
     const lab = await SipLab.open(t, { externalNumber: MOBILE });
     const result = lab.control.dutyMobileTest.run();

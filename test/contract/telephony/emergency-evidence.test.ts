@@ -378,6 +378,46 @@ spec("the agent's word", (it) => {
       assert.equal([site.callbacks, await isQuiet(site)], [[], true]);
     });
 
+  for (const when of ['in the call', 'afterwards'])
+    it(`at the other site stops the callback of the node that has the caller: ${when}`, async () => {
+      const site = await new NightShift().start();
+      site.nodes.d.isStandby = false;
+      await site.logIn('d', '8004');
+      const caller = site.callIn();
+      const agent = await site.pickUp('8004');
+      await site.clock.advance(5000);
+      if (when === 'in the call') await site.press(agent, '#1');
+      await site.bye(caller, 'Q.850;cause=41');
+      if (when === 'afterwards') {
+        assert.is(site.callbacks.length, 1);
+        site.isWanCut = true;
+        await site.nodes.d.control.phones.command('seat-8004', { kind: 'disposition', code: '991' });
+        await site.clock.advance(2000);
+        site.isWanCut = false;
+      }
+      await site.clock.advance(4000);
+      assert.equal([site.callbacks, site.nodes.a.emergencyReports.at(-1)?.closing?.outcome], [[], 'helped']);
+      assert.equal([site.nodes.a.audited.length, site.nodes.d.audited.length], [0, 1]);
+    });
+
+  it('is audited with its agent each time, in the call and afterwards', async () => {
+    const { site, caller, agent, callId } = await talk();
+    await site.press(agent, '#1');
+    await site.enterCode('991');
+    await site.bye(caller);
+    await site.enterCode('993');
+    const { audited } = site.nodes.a;
+    assert.equal(
+      audited.map(({ action, subject, detail }) => [action, subject, detail]),
+      ['helped', 'helped', 'nuisance'].map((outcome) => [
+        'emergencyWordGiven',
+        callId,
+        { outcome, seat: 'seat-8001', agent: '1001' },
+      ]),
+    );
+    assert.is(new Set(audited.map(({ entryId }) => entryId)).size, 3);
+  });
+
   it("reaches a call on the other node than the agent's seat", async () => {
     const site = await new NightShift().start();
     const caller = site.dial('b', PATIENT, '01065129120');

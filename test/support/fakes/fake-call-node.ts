@@ -3,6 +3,7 @@
  * the test makes it. Two instances can be connected as partners.
  */
 import { basename } from 'node:path';
+import type { AuditEntry } from '#cluster/contracts/audit.js';
 import type { CallReport } from '#cluster/schema/call-report.js';
 import type { TonePartyPort } from '#appliance/call-control/ports/tone-party-port.js';
 import type { SpeechAccess } from '#appliance/call-control/speech/call-speech.js';
@@ -110,6 +111,7 @@ export class FakeCallNode {
   readonly logins: LoginRecord[] = [];
   readonly callbackRecords: CallbackUpdate[] = [];
   readonly emergencyReports: EmergencyReport<NewEmergency>[] = [];
+  readonly audited: AuditEntry[] = [];
   /** By default a test call fails at once. */
   openToneParty = (): Promise<TonePartyPort> => Promise.reject(new Error('no tone party'));
   /** True for the DR node d until a test promotes it. */
@@ -167,6 +169,7 @@ export class FakeCallNode {
       isStandby: () => this.isStandby,
       onLogin: (login) => void this.logins.push(login),
       onEmergency: (report) => void this.emergencyReports.push(report),
+      onAudit: (entry) => void this.audited.push(entry),
       onAgentState: () => undefined,
       serviceAddresses: id === 'd' ? DR_ADDRESSES : SERVICE_ADDRESSES,
       telephony,

@@ -183,11 +183,13 @@ export class SipLab {
     party.rtp = await this.openRtp({ ...party.rtp.options, ...changes });
   }
 
-  /** Sends an INVITE from the carrier, with a number that no other call has. */
+  /** Sends an INVITE from the carrier, by default with a number that no other call has. */
   callIn(rtp: RtpParty, number = MAIN_NUMBER, body = rtp.sdp(), headers: HeaderList = []): SipParty {
     const identity = `<sip:+86138000${String(10_000 + this.#parties.length)}@${LOOPBACK}>`;
     return this.#invite(this.daemons.carrier, rtp, number, body, [
-      ['P-Asserted-Identity', identity],
+      ...(headers.some(([name]) => name === 'P-Asserted-Identity')
+        ? []
+        : [['P-Asserted-Identity', identity] as const]),
       ...headers,
     ]);
   }
@@ -370,6 +372,7 @@ export class SipLab {
         onCallback: ignore,
       },
       onLogin: ignore,
+      onAudit: () => undefined,
       onEmergency: ({ entry }) => void this.emergencyReasons.push(entry.reason),
       onAgentState: ignore,
       onReplicas: ignore,

@@ -147,6 +147,7 @@ export class CallProcess {
       isDrSite: false,
       isStandby: () => false,
       onLogin: () => undefined,
+      onAudit: () => undefined,
       onEmergency: () => undefined,
       onAgentState: () => undefined,
       credentialsOf: () => undefined,

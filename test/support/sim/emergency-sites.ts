@@ -36,8 +36,18 @@ export interface ModelLeg {
   readonly isIncoming: boolean;
   readonly sipCallId: string;
   state: 'ringing' | 'up' | 'over';
-  /** The other node's leg of a tie trunk. */
+  /** The other node's leg of a tie trunk, or the other leg of a call that the carrier has returned. */
   farEnd?: ModelLeg;
+}
+
+/** How the carrier returns a call to the hospital, under a new Call-ID. */
+export interface Forward {
+  readonly to: string;
+  readonly homeNodeId: NodeId;
+  readonly afterMs: number;
+  readonly hasDiversion: boolean;
+  /** Replaces the caller number that Wardline has presented. */
+  readonly caller?: string | undefined;
 }
 
 export class EmergencySites {
@@ -52,9 +62,12 @@ export class EmergencySites {
   readonly discarded = new Set<string>();
   /** Parties that reject every call as busy. */
   readonly busy = new Set<string>();
-  /** The one-way delay between two nodes. */
+  /** The outside numbers that are forwarded to the hospital. */
+  readonly forwards = new Map<string, Forward>();
+  /** The one-way delay between two nodes, and through the carrier. */
   delayMs = 20;
   isWanCut = false;
+  channelsPeak = 0;
   readonly #clocks = new Map<NodeId, ProcessClock>();
   readonly #holders: Record<NodeId, NodeId> = { a: 'a', b: 'b', d: 'd' };
   readonly #packets = new Map<string, number>();
@@ -105,12 +118,21 @@ export class EmergencySites {
     from: string,
     dialled: string,
     sipCallId = `${from} ${String(this.legs.size)}`,
+    farEnd?: ModelLeg,
   ): ModelLeg {
     const node = this.holderOf(homeNodeId)!;
     const callId = node.control.sip.callIdFor(sipCallId, false);
     const leg = this.#add({ legId: `${callId}-0`, homeNodeId, party: from, isIncoming: true, sipCallId });
+    if (farEnd !== undefined) [leg.farEnd, farEnd.farEnd] = [farEnd, leg];
     node.receiveInvite(callId, sipCallId, from, dialled, homeNodeId);
     return leg;
+  }
+
+  /** The carrier's channels that are in use. */
+  get channels(): number {
+    return [...this.legs.values()].filter(
+      ({ state, party }) => state !== 'over' && !/^(node|8\d{3})$/.test(party),
+    ).length;
   }
 
   /** Returns the legs on which a live party is being called. */
@@ -137,6 +159,18 @@ export class EmergencySites {
   hangUp(leg: ModelLeg, cause = 'hung up'): void {
     leg.state = 'over';
     this.emit(leg, { kind: 'ended', legId: leg.legId, by: 'party', cause });
+  }
+
+  /** The SIP engine takes an incoming call back for its fallback. */
+  sendElsewhere(leg: ModelLeg): void {
+    leg.state = 'over';
+    this.emit(leg, {
+      kind: 'ended',
+      legId: leg.legId,
+      by: 'wardline',
+      cause: 'sent elsewhere',
+      isElsewhere: true,
+    });
   }
 
   emit({ homeNodeId }: ModelLeg, event: LegEvent): void {
@@ -181,6 +215,7 @@ export class EmergencySites {
   #add(leg: Omit<ModelLeg, 'state'>): ModelLeg {
     const added: ModelLeg = { ...leg, state: 'ringing' };
     this.legs.set(leg.legId, added);
+    this.channelsPeak = Math.max(this.channelsPeak, this.channels);
     return added;
   }
 
@@ -200,12 +235,14 @@ export class EmergencySites {
     return farEnd === undefined ? !this.dead.has(party) : this.#reaches(homeNodeId, farEnd.homeNodeId);
   }
 
-  #call(id: NodeId, { legId, devices, headers, localAddress }: OutgoingCall): void {
+  #call(id: NodeId, { legId, devices, headers, from, localAddress }: OutgoingCall): void {
     const uri = devices[0]?.[0] ?? '';
     const [homeNodeId = id, to] = [nodeAt(localAddress ?? ''), nodeAt(uri)];
     const party = to === undefined ? userOf(uri) : 'node';
     const leg = this.#add({ legId, homeNodeId, party, isIncoming: false, sipCallId: legId });
-    if (to === undefined) this.#ringParty(leg);
+    const forward = this.forwards.get(party);
+    if (forward !== undefined) this.#returnCall(leg, forward, from.number.replace('anonymous', ''));
+    else if (to === undefined) this.#ringParty(leg);
     else
       this.#send(homeNodeId, to, ({ control }) => {
         const callId = control.sip.callIdFor(legId, false);
@@ -237,6 +274,17 @@ export class EmergencySites {
       });
   }
 
+  #returnCall(leg: ModelLeg, forward: Forward, presented: string): void {
+    const { to, homeNodeId, afterMs, hasDiversion, caller = presented } = forward;
+    this.clock.schedule(afterMs, () => {
+      const node = this.holderOf(homeNodeId);
+      if (leg.state !== 'ringing' || node === undefined) return;
+      node.diversions = hasDiversion ? [{ number: leg.party, isPrivate: false }] : [];
+      this.dial(homeNodeId, caller, to, `copy of ${leg.legId}`, leg);
+      node.diversions = [];
+    });
+  }
+
   #ringParty(leg: ModelLeg): void {
     const { legId, party } = leg;
     this.clock.schedule(this.dead.has(party) ? NO_RESPONSE_MS : 10, () => {
@@ -251,10 +299,10 @@ export class EmergencySites {
     });
   }
 
-  /** Passes what a node has sent on a tie trunk to the node at its far end. */
+  /** Passes what a node has sent on a tie trunk or a returned call to the node at its far end. */
   #forward(legId: string, act: (farEnd: ModelLeg) => void): void {
     const leg = this.legs.get(legId);
-    if (leg?.party !== 'node') return;
+    if (leg === undefined || (leg.party !== 'node' && leg.farEnd === undefined)) return;
     // A CANCEL may follow an INVITE that has not arrived yet.
     this.clock.schedule(this.delayMs, () => {
       if (leg.farEnd !== undefined && leg.farEnd.state !== 'over' && this.#responds(leg)) act(leg.farEnd);

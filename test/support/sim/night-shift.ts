@@ -2,9 +2,10 @@
 import type { CallState } from '#appliance/call-control/calls/model/call-types.js';
 import { isNormalClearing } from '#appliance/call-control/signalling/sip-values.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
-import { EmergencySites, type ModelLeg } from './emergency-sites.js';
+import { EmergencySites, type Forward, type ModelLeg } from './emergency-sites.js';
 
 export const [AGENT, PATIENT, DUTY_MOBILE] = ['8001', '+8613800000425', '+8613900000077'];
+export const EMERGENCY_NUMBER = '01065129120';
 const STEP_MS = 100;
 
 export class NightShift extends EmergencySites {
@@ -27,6 +28,33 @@ export class NightShift extends EmergencySites {
     return this.control.calls.states[0]?.supervision?.alert;
   }
 
+  /** The codes of the alarms about calls that have come back, on either node of the pair. */
+  get loopAlarms(): readonly string[] {
+    const alarms = (['a', 'b'] as const).flatMap((id) => this.holderOf(id)?.control.ownCalls.alarms ?? []);
+    return [...new Set(alarms.map(({ code }) => code))];
+  }
+
+  /** Forwards a number to the emergency number: at once, to node a and without Diversion, unless told otherwise. */
+  forward(number: string, how: Partial<Forward> = {}): void {
+    this.forwards.set(number, {
+      to: EMERGENCY_NUMBER,
+      homeNodeId: 'a',
+      afterMs: 300,
+      hasDiversion: false,
+      ...how,
+    });
+  }
+
+  /** Lets time pass, and returns the highest value that `measure` has had: by default, the channels since the start. */
+  async peakDuring(forMs: number, measure = (): number => this.channelsPeak): Promise<number> {
+    let peak = 0;
+    for (let waitedMs = 0; waitedMs < forMs; waitedMs += STEP_MS) {
+      await this.clock.advance(STEP_MS);
+      peak = Math.max(peak, measure());
+    }
+    return peak;
+  }
+
   async start(external: Partial<Telephony['emergencyExternal']> = {}): Promise<this> {
     for (const { telephony, control } of Object.values(this.nodes)) {
       telephony.emergencyExternal = { trunkIds: ['main'], number: DUTY_MOBILE, ...external };
@@ -37,7 +65,7 @@ export class NightShift extends EmergencySites {
   }
 
   callIn(from = PATIENT): ModelLeg {
-    return this.dial('a', from, '01065129120');
+    return this.dial('a', from, EMERGENCY_NUMBER);
   }
 
   /** @returns How long it took until the condition held; Infinity after a minute. */

@@ -166,6 +166,11 @@ const ALARMS: Readonly<Record<string, Guide>> = {
   primarySiteDown: ['administrator/disaster-recovery', 'promote', '切换'],
   workHeld: ['administrator/disaster-recovery', 'held-work', '暂缓发送'],
   'emergency calls.emergency': ['agent/emergencies'],
+  'calls.external calls.forwardLoops': [
+    'administrator/phones',
+    'the-external-emergency-number',
+    '外部急救号码',
+  ],
   emergencyUnstaffed: ['administrator/call-handling', 'emergency-calls', '急救来电'],
   emergencyText: ['agent/conversations', 'emergencies', '急救'],
   'fenced isolated': ['administrator/failures', 'isolated-and-fenced-nodes', '孤岛运行和已隔离的节点'],

@@ -15,6 +15,7 @@ export interface EmergencyMark {
   readonly sinceWallMs: number;
   /** The trigger's description: `number`, `key 1`, `word 胸痛`, `hot key`. */
   readonly trigger: string;
+  /** The external number is ringing, or will once it has a free line. */
   readonly isExternalRinging: boolean;
   /** The earliest time to retry the external number after it failed to answer. */
   readonly externalRetryWallMs?: number;

@@ -61,7 +61,7 @@ export function adviceDue(draft: CallDraft, event: EventOf<'adviceDue'>): void {
   else draft.do({ kind: 'answerIfPossible' });
 }
 
-export function tieDropped(draft: CallDraft, event: EventOf<'tieDropped'>): void {
+export function legWithdrawn(draft: CallDraft, event: EventOf<'legWithdrawn'>): void {
   const { legId } = event;
   if (draft.state.ringing[legId] === undefined) {
     draft.ignore(event, 'the leg is not ringing');
@@ -69,6 +69,18 @@ export function tieDropped(draft: CallDraft, event: EventOf<'tieDropped'>): void
   }
   draft.do({ kind: 'endLeg', legId });
   draft.forget(legId);
+}
+
+export function legRedialled(draft: CallDraft, event: EventOf<'legRedialled'>): void {
+  const leg = draft.state.ringing[event.legId];
+  if (leg === undefined) {
+    draft.ignore(event, 'the leg is not ringing');
+    return;
+  }
+  // Its INVITE may have been sent only after the check had begun.
+  draft.do({ kind: 'endLeg', legId: leg.legId });
+  draft.forget(leg.legId);
+  draft.ring(leg.target, leg.offerId);
 }
 
 export function audioJudged(draft: CallDraft, { legId, isTwoWay, isUnheard }: EventOf<'audioJudged'>): void {

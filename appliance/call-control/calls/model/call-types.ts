@@ -381,7 +381,14 @@ export interface CallState {
   readonly emergencyOutcome?: EmergencyOutcome;
   /** The node that has offered this emergency to this one. */
   readonly handedOverBy?: string;
+  /** The call at that node, which is told the agent's word. */
+  readonly origin?: CallOrigin | undefined;
   readonly endReason: EndReason | undefined;
+}
+
+export interface CallOrigin {
+  readonly callId: string;
+  readonly homeNodeId: string;
 }
 
 /** A leg that has answered but is not bridged yet. */
@@ -541,8 +548,10 @@ export type CallEvent =
   | { readonly kind: 'emergencyUndone' }
   /** Rings the external fallback number, or another node, while seats keep ringing. */
   | { readonly kind: 'externalRequested'; readonly target: Target }
-  /** The other node that this leg is ringing has no agent any more, or has stopped responding. */
-  | { readonly kind: 'tieDropped'; readonly legId: string }
+  /** The node that this leg is ringing has no agent or does not respond, or the external number has no line for it. */
+  | { readonly kind: 'legWithdrawn'; readonly legId: string }
+  /** Rings the target of a leg again, which was cancelled to see whether its call had come back. */
+  | { readonly kind: 'legRedialled'; readonly legId: string }
   | { readonly kind: 'supervisionChanged'; readonly supervision: Supervision | undefined }
   /** The destination to which an emergency was transferred has not answered in time. */
   | { readonly kind: 'transferOverdue' }

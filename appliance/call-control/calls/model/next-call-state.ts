@@ -49,7 +49,8 @@ import {
   phoneRecovered,
   responseJudged,
   phoneSilent,
-  tieDropped,
+  legRedialled,
+  legWithdrawn,
   transferOverdue,
   wordGiven,
 } from './call-emergency.js';
@@ -152,7 +153,8 @@ const HANDLERS: Handlers = {
     if (isOfferedByOtherNode(draft.state)) draft.do({ kind: 'externalFailed' });
     else dial(draft, event);
   },
-  tieDropped,
+  legWithdrawn,
+  legRedialled,
   supervisionChanged: (draft, { supervision }) => {
     draft.change({ supervision });
   },

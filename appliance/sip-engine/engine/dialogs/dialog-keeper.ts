@@ -2,7 +2,7 @@
  * Manages the lifetime of dialogs: their entries in the table, the application router and the partner's store, and
  * their timers. It decides when the engine ends or refreshes a session and delegates the sending to `OwnRequests`.
  */
-import { writeUnsolicitedBye } from '../../control/control-reply.js';
+import { writeUnsolicited } from '../../control/control-reply.js';
 import type { UnacknowledgedSuccess } from '../../dialog/dialog-snapshot.js';
 import type { Dialog } from '../../dialog/dialog.js';
 import { ResponseRepeater } from '../../dialog/response-repeater.js';
@@ -231,7 +231,7 @@ export class DialogKeeper {
     this.#context.records.stop('application', why.record, sent.bytes);
     if (owner === undefined) return;
     const meta = sentMeta(sent.flow, sent.bytes.length, this.#context.clock.wallMs(), 'local');
-    owner.send(writeUnsolicitedBye(owner.newMessageId(), { meta, dialogId: dialog.id, sip: sent.bytes }));
+    owner.send(writeUnsolicited(owner.newMessageId(), { meta, dialogId: dialog.id, sip: sent.bytes }));
   }
 
   readonly #onSessionDue = (dialog: Dialog): void => {

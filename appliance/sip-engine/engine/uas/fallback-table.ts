@@ -34,6 +34,10 @@ export class FallbackTable {
     return this.#config.afterMs;
   }
 
+  get callsMax(): number {
+    return this.#config.callsMax ?? Infinity;
+  }
+
   has(request: SipMessage): boolean {
     return this.#targetsOf(this.#dialled(request)) !== undefined;
   }

@@ -18,6 +18,7 @@ import type { Arrival, EngineApplication, EngineContext, ServerTx } from '../eng
 import { kindOf } from '../dialogs/make-dialog.js';
 import type { ServerRequestTable } from './server-request-table.js';
 import type { FallbackConfig } from '../../config/engine-config.js';
+import { isOurUri } from '../../proxy/forwarded-message.js';
 import { FallbackTable } from './fallback-table.js';
 import type { ServerRequest } from './server-request.js';
 
@@ -34,6 +35,8 @@ export interface ProxyPlan {
   readonly replacing?: (uri: string) => readonly ApplicationHeader[];
   /** Returns a destination's Request-URI. By default, only one that addresses this engine is replaced. */
   readonly requestUriOf?: (uri: string) => string;
+  /** Asked before a destination is tried. One that is not admitted counts as unavailable. */
+  readonly admit?: (uri: string) => boolean;
   /** Takes the request back if every target has failed and the caller still waits. No error response is then sent. */
   readonly onExhausted?: () => void;
 }
@@ -95,11 +98,15 @@ function authorizationOf(user: string | undefined): string {
   return user === undefined ? '' : `Digest username="${user.replaceAll(/["\\]/g, '\\$&')}"`;
 }
 
+const LINE_POLL_MS = 500;
+
 export class NewRequests {
   readonly #context: EngineContext;
   readonly #table: ServerRequestTable;
   readonly #gatekeeper: Gatekeeper;
   #fallback: FallbackTable | undefined;
+  /** The INVITEs that the fallback has sent to a target other than the partner. */
+  readonly #sentOutside = new Set<ServerRequest>();
   #claims: ContactClaims;
   readonly #log: LimitedLog;
   /** Per verb, the monotonic time until which requests wait for an application to reconnect. */
@@ -348,6 +355,10 @@ export class NewRequests {
   /** @param isHeld Whether an application currently has the request. */
   #startDeadline(request: ServerRequest, isHeld: boolean, isStarting = false): void {
     const { wheel, settings, clock, router } = this.#context;
+    if (request.awaitsLine) {
+      this.#awaitLine(request, isHeld);
+      return;
+    }
     const nowMs = clock.monotonicMs();
     request.silentSinceMs ??= nowMs;
     const { isRelayed, silentSinceMs } = request;
@@ -378,6 +389,26 @@ export class NewRequests {
     request.deadline = wheel.schedule(timeout.forMs, onDue);
   }
 
+  /**
+   * A target that is forwarded to a listed number returns each call as a new one, and would be called again without end. The
+   * engine cannot tell such a copy from a second caller, so it rejects neither: the call waits for a line or an application.
+   */
+  #awaitLine(request: ServerRequest, isHeld: boolean): void {
+    const onDue = new Deadline(() => {
+      if (!this.#hasFreeLine()) this.#awaitLine(request, false);
+      else this.sendElsewhere(request);
+    });
+    request.deadline?.cancel();
+    const forMs = (isHeld ? this.#fallback?.afterMs : undefined) ?? LINE_POLL_MS;
+    request.deadline = this.#context.wheel.schedule(forMs, onDue);
+  }
+
+  #hasFreeLine(): boolean {
+    for (const request of this.#sentOutside)
+      if (request.tx.state.name !== 'Proceeding') this.#sentOutside.delete(request);
+    return this.#sentOutside.size < (this.#fallback?.callsMax ?? Infinity);
+  }
+
   #relay(request: ServerRequest): void {
     const { message, wanted = { verb: 'invite' } } = request;
     const plan = message && this.#fallback?.find(message);
@@ -389,10 +420,20 @@ export class NewRequests {
     this.#relayed += 1;
     const targets = plan.destinations.length;
     this.#log.write('warn', { targets }, 'no application handled the call; using the fallback route');
+    let awaitsLine = false;
+    const admit = (uri: string): boolean => {
+      if (isOurUri(uri, this.#context.identities) || this.#sentOutside.has(request)) return true;
+      awaitsLine = !this.#hasFreeLine();
+      if (!awaitsLine) this.#sentOutside.add(request);
+      return !awaitsLine;
+    };
     // Call control may have started meanwhile, so it is the last target of every route.
     const onExhausted = (): void => {
-      this.offer(this.#table.reopen(request, message), wanted);
+      this.#sentOutside.delete(request);
+      const returned = this.#table.reopen(request, message);
+      returned.awaitsLine = awaitsLine;
+      this.offer(returned, wanted);
     };
-    this.#onProxy?.(request, { ...plan, onExhausted });
+    this.#onProxy?.(request, { ...plan, admit, onExhausted });
   }
 }

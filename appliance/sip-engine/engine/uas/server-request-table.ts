@@ -3,7 +3,7 @@
  *
  * Invariant: each request gets exactly one final response, and its sender calls `settle` first.
  */
-import { writeDialogMessage } from '../../control/control-reply.js';
+import { writeUnsolicited, writeDialogMessage } from '../../control/control-reply.js';
 import type { Dialog } from '../../dialog/dialog.js';
 import { ResponseRepeater } from '../../dialog/response-repeater.js';
 import { canonicalText } from '../../message/canonical-text.js';
@@ -179,6 +179,9 @@ export class ServerRequestTable {
     const reason = { name: 'Reason', value: `SIP;cause=408${isElsewhere ? ';text="Sent elsewhere"' : ''}` };
     const cancel = parseOwnMessage(makeCancel(message, [reason]));
     const notice = { meta, transactionId, dialogId: dialog?.id ?? '', sip: canonicalText(cancel) };
+    // drachtio-srf accepts the CANCEL below only as the network's, and a caller can forge its Reason.
+    if (isElsewhere && owner.hasRoute('cancel'))
+      owner.send(writeUnsolicited(owner.newMessageId(), { ...notice, dialogId: '' }));
     owner.send(writeDialogMessage(owner.newMessageId(), notice));
   }
 

@@ -46,6 +46,8 @@ export class ServerRequest {
   isAnswered = false;
   /** Every target of its fallback route has failed, so it is back with this engine's applications. */
   isReturned = false;
+  /** It has returned because too many calls were ringing at the targets, and is sent there once one has stopped. */
+  awaitsLine = false;
   /** A CDR attempt was emitted and still needs its stop event. */
   isRecorded = false;
   /** Set for an INVITE once a reliable provisional response has been sent. */

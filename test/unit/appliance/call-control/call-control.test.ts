@@ -1121,7 +1121,13 @@ spec('an emergency caller who hangs up before being answered', (it) => {
       assert.ok(left);
       a.disconnect();
       b.receiveInvite(callId, left.sipCallId, PATIENT, EMERGENCY, 'a');
-      b.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause });
+      b.control.sip.onLeg({
+        kind: 'ended',
+        legId: `${callId}-0`,
+        by: 'party',
+        cause,
+        isElsewhere: cause !== 'cancelled',
+      });
       b.control.recovery.expect([left], new Map());
       await clock.advance(SOON_MS);
       const isCalledBack = b.control.queue.waiting.some(({ callback }) => callback?.number === PATIENT);
@@ -1133,7 +1139,13 @@ spec('an emergency caller who hangs up before being answered', (it) => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
-    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, by: 'party', cause: 'sent elsewhere' });
+    a.control.sip.onLeg({
+      kind: 'ended',
+      legId: `${callId}-0`,
+      by: 'wardline',
+      cause: '',
+      isElsewhere: true,
+    });
     assert.equal(a.control.queue.waiting, []);
   });
 

@@ -133,6 +133,7 @@ export const messages = {
   },
   'audit.emergencyTaken': { en: 'Took an emergency', zh: '认领急救事件' },
   'audit.emergencyClosed': { en: 'Closed an emergency', zh: '关闭急救事件' },
+  'audit.emergencyWordGiven': { en: 'Said how an emergency call ended', zh: '登记急救通话结果' },
   'audit.emergencyGroupClosed': { en: 'Closed a group of emergencies', zh: '整组关闭急救事件' },
   'auditDetail.emergencyOutcome': { en: 'Outcome: {value}', zh: '处理结果：{value}' },
 } satisfies TextTable;

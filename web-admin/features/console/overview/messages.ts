@@ -322,6 +322,30 @@ export const messages = {
     en: 'Find the call on the Calls page, and ask its agent to return to the caller.',
     zh: '请在“通话”页找到该通话，并提醒坐席恢复通话。',
   },
+  'alarm.calls.externalLoops': {
+    en: 'The external emergency number ({detail}) is forwarded back to the hospital, so emergencies do not reach it',
+    zh: '外部急救号码（{detail}）被呼叫转移回本院，急救来电无法接通该号码',
+  },
+  'alarm.calls.externalLoops.next': {
+    en: 'Have its call forwarding switched off, also for busy and unanswered calls, or enter another number on the Phones page. Then select Test the duty mobile on the Trunks page.',
+    zh: '请关闭该号码的呼叫转移（包括遇忙和无应答转移），或在“话机”页改填其他号码，然后在“中继”页点击“测试值班手机”。',
+  },
+  'alarm.calls.externalMayLoop': {
+    en: 'The external emergency number ({detail}) may be forwarded back to the hospital: an incoming call began and ended with a call to it',
+    zh: '外部急救号码（{detail}）可能被呼叫转移回本院：有一通来电与呼往该号码的电话同时开始、同时结束',
+  },
+  'alarm.calls.externalMayLoop.next': {
+    en: 'Select Test the duty mobile on the Trunks page. The alarm ends when a person accepts a call there.',
+    zh: '请在“中继”页点击“测试值班手机”。值班人员接听并确认后，告警解除。',
+  },
+  'alarm.calls.forwardLoops': {
+    en: 'A call that Wardline made or passed on was forwarded back to the hospital by the number {detail}',
+    zh: '系统呼出或转接的电话被号码 {detail} 呼叫转移回本院',
+  },
+  'alarm.calls.forwardLoops.next': {
+    en: 'If it is an after-hours or ward number, have its call forwarding switched off. If it is a patient’s, reach the patient in another way. The alarm ends after a day.',
+    zh: '若是非工作时间号码或病区号码，请关闭其呼叫转移；若是患者号码，请通过其他方式联系患者。告警一天后自动解除。',
+  },
   'alarm.calls.notRecorded': {
     en: 'Calls on node {node} should be recorded, but no audio is being stored',
     zh: '节点 {node} 上有通话应当录音，但未保存任何音频',

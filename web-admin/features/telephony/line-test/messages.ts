@@ -118,6 +118,14 @@ export const messages = {
     en: 'The call could not be placed. Check the trunk, the number, and which caller IDs the carrier accepts.',
     zh: '呼叫未能建立。请检查中继、号码，以及运营商允许的主叫号码。',
   },
+  'dutyMobileOutcome.loops': {
+    en: 'The call came back to the hospital. Have the mobile’s call forwarding switched off, and call again.',
+    zh: '该呼叫被转回本院。请关闭值班手机的呼叫转移后重试。',
+  },
+  'dutyMobileOutcome.inUse': {
+    en: 'Not dialled: the number is in another call from the hospital. Call again later.',
+    zh: '未拨打：该号码正在处理本院的另一通电话，请稍后重试。',
+  },
   'dutyMobileOutcome.publicService': {
     en: 'Not dialled: the external emergency number is a public service.',
     zh: '未拨打：外部急救号码是公共急救电话。',

@@ -205,6 +205,11 @@ export const messages = {
     zh: '急救来电无人接听时转接',
   },
   'deviceOptions.emergencyTrunks': { en: 'Its trunks, in order', zh: '所用中继（按顺序）' },
+  'deviceOptions.emergencyLines': { en: 'Calls at one time', zh: '同时呼叫数' },
+  'deviceOptions.emergencyLinesHelp': {
+    en: 'Enter the lines that the number has. If empty: 1, or 10 for a dispatch centre. Further emergencies wait for a line while the seats ring.',
+    zh: '请填写该号码的线路数。留空时为 1，急救调度中心为 10。其余急救来电等待空闲线路，坐席继续振铃。',
+  },
   'deviceOptions.emergencyPublic': {
     en: 'This is a dispatch centre: connect it without asking it to press 1 (120 is never asked)',
     zh: '该号码是急救调度中心：直接接通，不要求按 1 确认（120 始终无需按键）',

@@ -1,3 +1,4 @@
+import type { EndedBy } from '#appliance/call-control/ports/signalling-port.js';
 import { CallEventEmitter } from '#appliance/call-control/calls/call-events.js';
 import type { CallState } from '#appliance/call-control/calls/model/call-types.js';
 import { openCall } from '#appliance/call-control/calls/model/next-call-state.js';
@@ -127,22 +128,26 @@ spec('the call report', (it) => {
   it("says who gave up or was cut off, but blames no party for Wardline's own end", async () => {
     const clock = new FakeClock();
     const node = new FakeCallNode('a', clock);
-    const end = async (cause: string, isLost = false) => {
+    const end = async (cause: string, by: EndedBy, isLost = false) => {
       const callId = node.calls('13800138000', '01065129000');
       await clock.advance(100);
       node.control.sip.onLeg({
         kind: 'ended',
         legId: `${callId}-0`,
-        by: isLost ? 'network' : 'party',
+        by,
         cause,
         isLost,
       });
       await clock.advance(100);
       return node.reports.get(callId)?.endedBy;
     };
-    assert.equal(await end('cancelled'), { isCaller: true, trunk: 'main', isDropped: false });
-    assert.equal(await end('out of reach', true), { isCaller: true, trunk: 'main', isDropped: true });
-    assert.is(await end('sent elsewhere'), undefined);
+    assert.equal(await end('cancelled', 'party'), { isCaller: true, trunk: 'main', isDropped: false });
+    assert.equal(await end('out of reach', 'network', true), {
+      isCaller: true,
+      trunk: 'main',
+      isDropped: true,
+    });
+    assert.is(await end('sent elsewhere', 'wardline'), undefined);
   });
 
   it('names a refused forwarded call once, a full trunk and a phone that is not registered', async () => {

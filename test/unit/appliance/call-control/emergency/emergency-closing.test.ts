@@ -38,10 +38,12 @@ function open({ call, entries = [], isExpected = false, lastCallId, consultingSe
       ]),
     },
     telephony: { dispositions: [] },
-    seats: { findLastCallId: () => lastCallId },
+    seats: { findLastCallId: () => lastCallId, agentOf: () => undefined },
+    onAudit: () => undefined,
     triggers: { undo: (callId: string) => effects.push(`undid ${callId}`) },
     feed: {
-      findEnded: (callId: string) => (callId === 'attempt' ? { entry: { id: 'first' } } : undefined),
+      findEnded: (callId: string) =>
+        callId === 'attempt' ? { report: { entry: { id: 'first' } } } : undefined,
       close: (_ended: object, { kind }: { kind: string }) => effects.push(kind),
     },
     acd: { state: { entries, node: 'a' } },

@@ -64,7 +64,7 @@ spec('an emergency caller who has gone', (it) => {
     ['is called back after being cut off', TALKING, { isLost: true }, ['lost']],
     ['is not called back after a conversation', TALKING, {}, []],
     ['is left to the node that has offered the call', { ...RINGING, handedOverBy: 'b' }, {}, []],
-    ["is left to the SIP engine's fallback", RINGING, { cause: 'sent elsewhere' }, []],
+    ["is left to the SIP engine's fallback", RINGING, { isElsewhere: true }, []],
   ] as const)
     it(situation, () => {
       const { calls, done } = open();

@@ -9,6 +9,7 @@ import {
 import {
   writeAuthenticated,
   writeDialogMessage,
+  writeUnsolicited,
   writeNewRequest,
   writeNok,
   writeOk,
@@ -124,6 +125,14 @@ class FakeEngine {
 
   /** Cancels an INVITE that has been rerouted to the fallback. */
   #withdraw(sipCallId: string): void {
+    const sip = messageOf('CANCEL sip:2@127.0.0.1 SIP/2.0', 'CANCEL', sipCallId);
+    for (const socket of this.#sockets)
+      socket.write(encodeFrame(writeUnsolicited('m', { meta: META, dialogId: '', sip })));
+    this.cancel(sipCallId);
+  }
+
+  /** Delivers a CANCEL with the Reason that the engine uses too. */
+  cancel(sipCallId: string): void {
     const reason = '\r\nReason: SIP;cause=408;text="Sent elsewhere"';
     const sip = messageOf(`CANCEL sip:2@127.0.0.1 SIP/2.0${reason}`, 'CANCEL', sipCallId);
     const notice = { meta: META, transactionId: sipCallId, dialogId: '', sip };
@@ -220,7 +229,17 @@ spec('drachtio signalling', (it) => {
     signalling.ringBack('c1-0');
     signalling.sendElsewhere('c1-0');
     await waitFor('the leg has ended', () => events.length === 1);
-    assert.equal(events, [{ kind: 'ended', legId: 'c1-0', cause: 'sent elsewhere', by: 'wardline' }]);
+    assert.equal(events, [
+      { kind: 'ended', legId: 'c1-0', cause: 'sent elsewhere', by: 'wardline', isElsewhere: true },
+    ]);
+  });
+
+  it("takes a caller's CANCEL for a hang-up, whatever its Reason says", async (t) => {
+    const { engine, events, comes } = await open(t);
+    await comes('patient');
+    engine.cancel('patient');
+    await waitFor('the leg has ended', () => events.length === 1);
+    assert.equal(events, [{ kind: 'ended', legId: 'c1-0', cause: 'cancelled', by: 'party' }]);
   });
 
   it('answers OPTIONS with its capabilities (RFC 3261 11.2)', async (t) => {

@@ -320,13 +320,16 @@ function checkExternalNumber({ options, routing, trunks }: SiteConfig, problems:
   const { trunkIds, number, isDeclined } = options.emergencyExternal;
   if (isDeclined === true) return { isExternalNumberDeclined: true };
   if (trunkIds.length === 0) problems.add(goLiveErrors.GO_LIVE_EXTERNAL_UNDECIDED());
-  // A short number such as 120 is the hospital's own only inside it.
-  const full = normaliseNumber(number, routing.numberPlan) ?? '';
-  if (trunkIds.length > 0 && full.startsWith('+') && routing.numbers.some((rule) => rule.number === full))
-    problems.add(goLiveErrors.GO_LIVE_EXTERNAL_LOOPS({ number }));
-  const able = externalTrunksOf({ ...options, trunks }).filter(
-    (one) => findFallbackObstacle(one) === undefined,
-  );
+  const used = externalTrunksOf({ ...options, trunks });
+  for (const dialled of new Set(used.map((one) => one.emergencyExternalNumber ?? number))) {
+    // A short number such as 120 is the hospital's own only inside it.
+    const full = normaliseNumber(dialled, routing.numberPlan) ?? '';
+    if (full.startsWith('+') && routing.numbers.some((rule) => rule.number === full))
+      problems.add(goLiveErrors.GO_LIVE_EXTERNAL_LOOPS({ number: dialled }));
+  }
+  // Only a call shows a forward at the carrier: an emergency, or the test of the duty mobile.
+  problems.addAlarms(({ code }) => code === 'calls.externalLoops' || code === 'calls.externalMayLoop');
+  const able = used.filter((one) => findFallbackObstacle(one) === undefined);
   return {
     externalNumber: number,
     ...(able.length === 0

@@ -3,7 +3,14 @@ import { Button, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { DeviceOptions } from '#cluster/schema/devices.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { CheckboxField, Field, SelectField, SwitchField, TextField } from '#web-admin/ui/fields.tsx';
+import {
+  CheckboxField,
+  Field,
+  IntegerField,
+  SelectField,
+  SwitchField,
+  TextField,
+} from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
@@ -43,6 +50,14 @@ function ExternalNumberFields({ devices }: { readonly devices: DevicesView }): R
           disabled={isDeclined}
         />
       </div>
+      <IntegerField
+        name={['emergencyExternal', 'callsMax']}
+        label={t('deviceOptions.emergencyLines')}
+        extra={t('deviceOptions.emergencyLinesHelp')}
+        min={1}
+        max={100}
+        disabled={isDeclined}
+      />
       <CheckboxField
         name={['emergencyExternal', 'isPublicService']}
         label={t('deviceOptions.emergencyPublic')}
@@ -57,12 +72,17 @@ function ExternalNumberFields({ devices }: { readonly devices: DevicesView }): R
 
 /** The config always has a number, but without a trunk it is not in use, and the form shows none. */
 function toSaved(
-  { isDeclined, isPublicService, number, trunkIds }: ExternalNumber,
+  { callsMax, isDeclined, isPublicService, number, trunkIds }: ExternalNumber,
   unused: string,
 ): ExternalNumber {
   if (isDeclined === true) return { trunkIds: [], number: unused, isDeclined };
   if (trunkIds.length === 0) return { trunkIds, number: unused };
-  return { trunkIds, number, ...(isPublicService === true && { isPublicService }) };
+  return {
+    trunkIds,
+    number,
+    ...(isPublicService === true && { isPublicService }),
+    ...(typeof callsMax === 'number' && { callsMax }),
+  };
 }
 
 function OptionsForm({

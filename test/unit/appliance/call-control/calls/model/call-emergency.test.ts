@@ -50,7 +50,7 @@ spec('an emergency caller without a person (ADR 89)', (it) => {
 
   it('loses a leg to another node only while it rings', () => {
     const leg = { legId: 'c-1', target: tieTarget('dr'), offerId: undefined, hasRung: true };
-    const dropped = { kind: 'tieDropped', legId: 'c-1' } as const;
+    const dropped = { kind: 'legWithdrawn', legId: 'c-1' } as const;
     const { state, effects } = next({ ...RINGING, ringing: { 'c-1': leg } }, dropped);
     assert.equal([state.ringing, effects[0]], [{}, { kind: 'endLeg', legId: 'c-1' }]);
     assertIgnored(TALKING, dropped);

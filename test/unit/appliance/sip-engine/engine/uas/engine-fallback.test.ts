@@ -5,6 +5,7 @@
 import { FakeClock } from '#cluster/base/clock.js';
 import { seededRng } from '#cluster/base/rng.js';
 import type { FallbackConfig } from '#appliance/sip-engine/config/engine-config.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
 import { assert, spec } from '#test/support/spec.js';
 import { ADDRESS_A, ADDRESS_B, EngineBench, SDP } from '../engine-bench.js';
 import type { VirtualApplication } from '../virtual-application.js';
@@ -94,6 +95,62 @@ spec('emergency fallback when no application answers', (it) => {
     hung.answer('INVITE', 200, {}, SDP);
     assert.match(hung.take(), /NOK/);
     assert.is(a.engine.counts().relayed, 1);
+  });
+
+  function openLimited(callsMax: number) {
+    const clock = new FakeClock();
+    const routes = [{ users: ['120'], targets: [{ uri: `sip:139@10.77.1.${String(LINE_HOST)}` }] }];
+    const bench = new EngineBench({
+      clock,
+      settings: { fallback: { ...tableOf(ADDRESS_B), routes, callsMax } },
+    });
+    const line = bench.phone('line', LINE_HOST);
+    const ringing: SipMessage[] = [];
+    /** Lets the carrier ring for each INVITE that it gets, and return it as a new call if the number is forwarded. */
+    const play = async (forMs: number, isForwarded = false): Promise<void> => {
+      for (let passedMs = 0; passedMs < forMs; passedMs += 10) {
+        await clock.advance(10);
+        if (!line.take().split(', ').includes('INVITE')) continue;
+        ringing.push(line.last('INVITE'));
+        line.call().respond(line.last('INVITE'), 180);
+        if (isForwarded) callEmergency(bench.phone(`copy${String(ringing.length)}`, 60 + ringing.length));
+      }
+    };
+    return { bench, line, ringing, play };
+  }
+
+  for (const callsMax of [1, 3])
+    it(`rings a target that is forwarded back only ${String(callsMax)} times at once`, async () => {
+      const { bench, ringing, play } = openLimited(callsMax);
+      callEmergency(bench.phone('patient', 50));
+      await play(10_000, true);
+      assert.is(ringing.length, callsMax);
+    });
+
+  for (const helper of ['a free line', 'an application that starts'])
+    it(`keeps a call beyond the limit waiting for ${helper}`, async () => {
+      const { bench, line, ringing, play } = openLimited(1);
+      const second = bench.phone('second', 51);
+      callEmergency(bench.phone('patient', 50));
+      await play(2100);
+      callEmergency(second);
+      await play(20_000);
+      assert.equal([ringing.length, second.take()], [1, '100 INVITE']);
+      const application = helper === 'a free line' ? undefined : bench.application();
+      if (application === undefined) line.call().respond(ringing[0]!, 200);
+      await play(600);
+      assert.equal([ringing.length, application?.take()], application ? [1, 'INVITE'] : [2, undefined]);
+    });
+
+  it('tells an application that routes CANCEL that the engine has taken the call, but not that the caller has', async () => {
+    const { clock, a, caller } = makePair();
+    const application = a.application({ routes: ['invite', 'cancel'] });
+    callEmergency(caller).cancel();
+    await clock.advance(10);
+    assert.is(application.take(), 'INVITE, CANCEL');
+    callEmergency(caller);
+    await clock.advance(2010);
+    assert.is(application.take(), 'INVITE, unsolicited CANCEL, CANCEL');
   });
 
   it("finds the number in a tel URI, and sends a target's own Request-URI, Diversion and Route to its proxy", async () => {

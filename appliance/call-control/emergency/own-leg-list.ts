@@ -1,0 +1,139 @@
+/** Knows the outside legs that Wardline has dialled by itself, on both nodes. A number that an agent has dialled is not among them. */
+import type { Clock } from '#cluster/base/clock.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
+import type { CallEvents } from '../calls/call-events.js';
+import { guestLegsOf } from '../calls/model/call-guests.js';
+import type { CallState, Target } from '../calls/model/call-types.js';
+import { isUrgent } from '../calls/model/shown-number.js';
+import { findTieNodeId } from '../calls/model/tie-trunk.js';
+import type { OwnLeg } from './model/own-legs.js';
+
+export interface OwnLegListOptions {
+  readonly telephony: Pick<Telephony, 'emergencyExternal' | 'trunks'>;
+  readonly events: CallEvents;
+  readonly normalise: (number: string) => string;
+  /** Called with this node's legs whenever they change. */
+  readonly onPublish: (legs: readonly OwnLeg[]) => void;
+  /** Called when the legs of either node have changed. */
+  readonly onChange: () => void;
+  readonly clock: Clock;
+}
+
+/** The time in which a carrier passes an INVITE or a CANCEL back to the hospital. An emergency may be held for this long. */
+export const CARRIER_MS = 3000;
+
+type Described = Omit<OwnLeg, 'sinceWallMs'>;
+
+export class OwnLegList {
+  readonly #options: OwnLegListOptions;
+  /** Keyed by leg ID. */
+  readonly #local = new Map<string, OwnLeg>();
+  #partners: readonly OwnLeg[] = [];
+  /** Applies to the legs that are dialled while `redial` runs. */
+  #marks: Pick<OwnLeg, 'isRedialled'> = {};
+  /** The live calls that may be copies of a leg. */
+  readonly suspectIds = new Set<string>();
+
+  constructor(options: OwnLegListOptions) {
+    this.#options = options;
+    for (const name of ['stateChanged', 'ended', 'released'] as const)
+      options.events.on(name, ({ call }) => {
+        this.#follow(call);
+      });
+  }
+
+  get local(): readonly OwnLeg[] {
+    return [...this.#local.values()];
+  }
+
+  get all(): readonly OwnLeg[] {
+    return [...this.#local.values(), ...this.#partners];
+  }
+
+  onPartner(legs: readonly OwnLeg[]): void {
+    this.#partners = legs;
+    this.#options.onChange();
+  }
+
+  redial(dial: () => void): void {
+    this.#marks = { isRedialled: true };
+    dial();
+    this.#marks = {};
+  }
+
+  /** @param call A call that is not in the registry, and rings only the external number. Pass it as `ended` afterwards. */
+  followTest(call: CallState): void {
+    this.#follow(call, 'test');
+  }
+
+  #follow(call: CallState, purpose?: 'test'): void {
+    const { clock } = this.#options;
+    const hasEnded = call.name === 'ended';
+    if (hasEnded) this.suspectIds.delete(call.callId);
+    const current = hasEnded ? [] : this.#describe(call);
+    const before = this.local.filter(({ callId }) => callId === call.callId);
+    const changed: OwnLeg[] = current.flatMap((leg) => {
+      const known = this.#local.get(leg.legId);
+      if (known?.phase === leg.phase) return [];
+      return { sinceWallMs: clock.wallMs(), ...this.#marks, ...known, ...leg, ...(purpose && { purpose }) };
+    });
+    for (const leg of before.filter((one) => current.every(({ legId }) => legId !== one.legId))) {
+      // A caller who has hung up may dial again at once, and must not be taken for a copy.
+      const caller = hasEnded ? undefined : leg.caller;
+      if (leg.phase === 'over' && caller === leg.caller) continue;
+      changed.push({ ...leg, phase: 'over', caller });
+      if (leg.phase !== 'over') this.#forgetIn(leg.phase === 'connected' ? 0 : CARRIER_MS, leg.legId);
+    }
+    for (const leg of changed) this.#local.set(leg.legId, leg);
+    if (changed.length > 0) this.#publish();
+  }
+
+  #publish(): void {
+    this.#options.onPublish(this.local);
+    this.#options.onChange();
+  }
+
+  #forgetIn(delayMs: number, legId: string): void {
+    this.#options.clock.schedule(delayMs, () => {
+      if (this.#local.get(legId)?.phase !== 'over') return;
+      this.#local.delete(legId);
+      this.#publish();
+    });
+  }
+
+  #describe(call: CallState): readonly Described[] {
+    const { telephony, normalise } = this.#options;
+    const { callId, ringing, other, joining } = call;
+    const { number } = telephony.emergencyExternal;
+    const isExternal = (dialled: string): boolean => normalise(dialled) === normalise(number);
+    const connected = [other, joining?.leg, ...guestLegsOf(call)].flatMap((leg): Described[] =>
+      leg?.party.kind === 'trunk' && isExternal(leg.party.number)
+        ? [{ legId: leg.legId, callId, number, caller: undefined, purpose: 'external', phase: 'connected' }]
+        : [],
+    );
+    const { party } = call.caller;
+    const caller = party.kind === 'trunk' ? normalise(party.number) : undefined;
+    const rung = Object.values(ringing).flatMap(({ legId, target }): Described[] => {
+      if (target.kind === 'seat' || findTieNodeId(target) !== undefined) return [];
+      const purpose = isExternal(target.number) ? 'external' : findPurpose(call);
+      if (purpose === undefined) return [];
+      const isOfSuspect = this.suspectIds.has(callId);
+      const dialled = normalise(this.#findDialled(target));
+      return [{ legId, callId, number: dialled, caller, purpose, phase: 'ringing', isOfSuspect }];
+    });
+    return [...connected, ...rung];
+  }
+
+  #findDialled({ number, trunkIds, redirect }: Extract<Target, { kind: 'trunk' }>): string {
+    const { trunks, emergencyExternal } = this.#options.telephony;
+    const trunk =
+      number === emergencyExternal.number ? trunks.find(({ id }) => id === trunkIds[0]) : undefined;
+    return redirect?.number ?? trunk?.emergencyExternalNumber ?? number;
+  }
+}
+
+function findPurpose(call: CallState): OwnLeg['purpose'] | undefined {
+  if (call.caller.party.kind === 'trunk') return 'passedOn';
+  if (call.callback === undefined) return undefined;
+  return isUrgent(call) ? 'urgentCallback' : 'callback';
+}
