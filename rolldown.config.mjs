@@ -29,6 +29,7 @@ const PROGRAMS = {
   vault: 'appliance/key-vault/main',
   node: 'appliance/node-service/main',
   'raft-guard': 'cluster/store/raft-guard-main',
+  'store-repair': 'cluster/store/snapshots/repair-main',
   host: 'ops/host/main',
   share: 'ops/backup/share/share-main',
   'move-recordings': 'ops/disks/move-main',

@@ -78,6 +78,14 @@ export interface StoreTakeOver {
   readonly epoch: number;
 }
 
+/**
+ * What rqlited's launcher found in the snapshots at its last start (docs/adr/0159).
+ * - membersUnknown: the data is whole, but only an operator can say that the node is the sole voter.
+ */
+export type SnapshotReport =
+  | { readonly state: 'repaired'; readonly wallMs: number }
+  | { readonly state: 'membersUnknown' | 'unrepairable'; readonly snapshotId: string };
+
 /** What the store of one node says about its Raft group. The Raft fields are empty if its rqlited does not respond. */
 export interface StoreMember {
   readonly nodeId: string;
@@ -97,6 +105,8 @@ export interface StoreMember {
   readonly lastLogIndex: number;
   /** The node should be merging its outdated copy, but has not opened it or has met an error. */
   readonly isMergeFailing: boolean;
+  /** Only for the node that was asked. */
+  readonly snapshot?: SnapshotReport;
 }
 
 /** What a node tells the other nodes. */

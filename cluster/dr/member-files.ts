@@ -4,6 +4,7 @@
  */
 import { dirname } from 'node:path';
 import { findFileText, replaceFile } from '../base/durable-file.js';
+import type { SnapshotReport } from '../contracts/node-service.js';
 
 export interface LaunchedMember {
   readonly raftId: string;
@@ -17,23 +18,37 @@ export interface LaunchedMember {
 const READABLE = { mode: 0o644 };
 /** It is strict because on a witness root reads the file, which the user of rqlited could link to another. */
 const REPORT = /^([\w.-]+) (original|[\da-f]{8}) (learner|member)\n$/;
+const SNAPSHOT_REPORT = /^(repaired|membersUnknown|unrepairable) ([\d-]+)\n$/;
+
+/** Reads the launcher's line on the snapshots, which is empty if it has found nothing to report. */
+export function findSnapshotReport(line: string): SnapshotReport | undefined {
+  const [, state, detail] = SNAPSHOT_REPORT.exec(line) ?? [];
+  if (detail === undefined) return undefined;
+  return state === 'repaired'
+    ? { state, wallMs: Number(detail) }
+    : { state: state as 'membersUnknown' | 'unrepairable', snapshotId: detail };
+}
 
 export class MemberFiles {
   readonly #folder: string;
-  readonly #reportPath: string;
+  readonly #launched: string;
 
   /** @param files The paths that the launcher is given. */
   constructor(files: { readonly epoch: string; readonly launched: string }) {
     this.#folder = dirname(files.epoch);
-    this.#reportPath = `${files.launched}.member`;
+    this.#launched = files.launched;
   }
 
   /** Returns undefined if rqlited has not been started since the machine booted. */
   async find(): Promise<LaunchedMember | undefined> {
-    const [, raftId, tag, role] = REPORT.exec((await findFileText(this.#reportPath)) ?? '') ?? [];
+    const [, raftId, tag, role] = REPORT.exec((await findFileText(`${this.#launched}.member`)) ?? '') ?? [];
     return raftId === undefined || tag === undefined
       ? undefined
       : { raftId, tag, isLearner: role === 'learner' };
+  }
+
+  async findSnapshotReport(): Promise<SnapshotReport | undefined> {
+    return findSnapshotReport((await findFileText(`${this.#launched}.snapshot`)) ?? '');
   }
 
   /** Notes that the site has a store. From now on an empty directory joins that store, and never starts another. */

@@ -20,7 +20,7 @@ export interface MemberKeeperOptions {
   readonly nodeId: string;
   readonly raftPort: number;
   readonly file: Pick<EpochFile, 'state'>;
-  readonly members: Pick<MemberFiles, keyof MemberFiles>;
+  readonly members: Pick<MemberFiles, 'find' | 'markFounded' | 'order' | 'hasOrder'>;
   /** Returns the rqlited of this or another node. */
   readonly storeOf: (nodeId: string) => RqliteClient;
   /** The last known status of each store, by node. It is read again before a member is removed or rebuilt. */

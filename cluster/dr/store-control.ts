@@ -33,7 +33,11 @@ export class StoreControl {
   }
 
   async listMembers(): Promise<readonly StoreMember[]> {
-    return describeMembers(await this.#survey());
+    const { nodeId, members } = this.#options;
+    const snapshot = await members.findSnapshotReport();
+    return describeMembers(await this.survey()).map((one) =>
+      one.nodeId === nodeId && snapshot !== undefined ? { ...one, snapshot } : one,
+    );
   }
 
   /** @throws STORE_UNAVAILABLE */
@@ -47,7 +51,7 @@ export class StoreControl {
    */
   async checkLoss(hostId: string): Promise<void> {
     const { nodes } = this.#options;
-    const others = await this.#survey(({ id }) => id !== hostId);
+    const others = await this.survey(({ id }) => id !== hostId);
     assertDispensable(others, hostId);
     // No takeover could make up for the revoked vote.
     if (layoutOf(nodes) === 'two-two-one' && !others.some(({ status }) => status?.state === 'Leader'))
@@ -64,8 +68,8 @@ export class StoreControl {
     if (member === undefined)
       throw drErrors.STORE_NOT_SETTLED({ node: nodeId, problem: 'rqlited is stopped, or its disk is full' });
     if (member.isLearner) return;
-    const own = await this.#survey(({ id }) => id === nodeId);
-    assertDispensable([...own, ...(await this.#survey(({ id }) => id !== nodeId))], nodeId);
+    const own = await this.survey(({ id }) => id === nodeId);
+    assertDispensable([...own, ...(await this.survey(({ id }) => id !== nodeId))], nodeId);
     if (file.state.storeMode !== 'salvage') return members.order('rebuild', member);
     // An outdated directory that cannot be merged stays where it is, like that of any earlier epoch.
     await file.update((state) =>
@@ -80,7 +84,7 @@ export class StoreControl {
    */
   async takeOver(epoch: number): Promise<void> {
     const { nodeId, nodes, file, keeper, restartStore } = this.#options;
-    const copies = await this.#survey();
+    const copies = await this.survey();
     const own = copies.find((one) => one.nodeId === nodeId)?.status;
     if (layoutOf(nodes) === 'two-two-one') {
       // A leader that has moved can rejoin from its new address once another node leads.
@@ -103,7 +107,7 @@ export class StoreControl {
    * @throws STORE_NOT_SETTLED until then, STORE_UNAVAILABLE, STORE_NO_LEADER
    */
   async settle(requiredId = this.#options.nodeId): Promise<StoreTakeOver | null> {
-    const step = decideSettlement(await this.#survey(), requiredId);
+    const step = decideSettlement(await this.survey(), requiredId);
     if (step.next === 'done') return null;
     if (step.next === 'takeOver') {
       const takeOver = { nodeId: step.nodeId, epoch: step.epoch };
@@ -117,7 +121,8 @@ export class StoreControl {
     throw drErrors.STORE_NOT_SETTLED({ node: step.nodeId, problem });
   }
 
-  #survey(isWanted: (node: { readonly id: string }) => boolean = () => true): Promise<StoreCopy[]> {
+  /** Asks the node service and the store of each node. Never rejects. */
+  survey(isWanted: (node: { readonly id: string }) => boolean = () => true): Promise<StoreCopy[]> {
     const { nodes, keeper, storeOf } = this.#options;
     return Promise.all(
       nodes.filter(isWanted).map(async (node) => {

@@ -92,12 +92,13 @@ function planRqlited(site: Site, node: NodeConfig): ServiceSpec {
   const directory = dataPath(node.paths, 'rqlite');
   const epochs = epochFiles(node);
   const { http, raft, users } = rqlitedFiles(node);
+  const repair = `${node.paths.wardline}/artefacts/programs/store-repair.js`;
   return {
     ...COMMON,
     name: 'rqlited',
     description: 'durable state, replicated by Raft',
     command: launchRqlited(
-      epochs,
+      { ...epochs, node: node.paths.node, repair },
       [node.paths.rqlited, ...rqlitedArguments(site, node)],
       renderLearnerFlags(storeTopology(site, node), 0),
     ),

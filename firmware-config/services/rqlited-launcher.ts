@@ -128,38 +128,34 @@ const NO_NEEDLESS_JOIN = [
 ].join('; ');
 
 /**
- * rqlited rewrites the `meta.json` of a finished snapshot in place. A full disk or a kill at that moment leaves the file
- * empty, and rqlited then never starts. The snapshot's data is complete and its name holds the term and the index, so only the
- * members come from the snapshot before it. They may be outdated, and a sole voter could then elect itself beside the
- * real leader, so that case is left to an operator.
+ * A stop in the middle of a snapshot can leave files that rqlited cannot start with (docs/adr/0159). The repair runs unless there is
+ * just one finished snapshot, and nothing is kept of an earlier repair. V8 must not compile, because the unit forbids executable memory.
  */
-const REPAIR_SNAPSHOT = [
-  'for meta in "$data"/rsnapshots/*[0-9]/meta.json; do snapshot=${meta%/*}; id=${snapshot##*/}; index=${id#*-}',
-  '[ ! -s "$meta" ] && [ -s "$snapshot.db" ] || continue',
-  'before=$(grep -l Index "$data"/rsnapshots/*[0-9]/meta.json | sort -V | tail -n 1)',
-  `grep -qs '"Suffrage":0.*"Suffrage":0' "$before" || continue`,
-  `sed -E -e 's/"ID":"[^"]*","Index":[0-9]+,"Term":[0-9]+/"ID":"'$id'","Index":'\${index%-*}',"Term":'\${id%%-*}/ ` +
-    `-e 's/"Size":[0-9]+/"Size":'$(stat -c %s "$snapshot.db")/ "$before" >"$meta.new"`,
-  `true >"$data/${FULL_SNAPSHOT_FLAG}"; sync "$meta.new"; mv "$meta.new" "$meta"`,
-  'echo "repaired the metadata of snapshot $id" >&2; done',
+const REPAIR_SNAPSHOTS = [
+  'is_tidy() { set -- "$data"/rsnapshots/[0-9]*; [ ! -e "$1" ] || ' +
+    `{ [ $# = 2 ] && [ -s "$1.db" ] && grep -qs '"Size":[1-9][0-9]*}' "$1/meta.json"; }; }`,
+  'kept=$root/set-aside/snapshots; confirmed=$(cat "$orders/sole-voter" 2>/dev/null || true); report=',
+  '{ is_tidy && [ ! -e "$kept" ]; } || ' +
+    'report=$("$node" --jitless "$repair" "$data" "$kept" "${id#*=}" "${address#*=}" "$confirmed") || true',
+  'echo "$report" >"$launched.new"; chmod 644 "$launched.new"; mv "$launched.new" "$launched.snapshot"',
 ].join('; ');
 
 /**
- * rqlited enters a snapshot's size last. After a kill it completes the snapshot but leaves the size at 0, and no node can join from
- * it. If a write-ahead log is still to be applied, its last frame has the size in pages (SQLite file format, section 4.1).
+ * rqlited 8 never flushes the data of a snapshot, so a power cut would take rows that the Raft log no longer replays. Files inherit
+ * the attribute that makes their writes synchronous. That is slow for a whole database, so a learner, which can be rebuilt, does without
+ * it, and a recovery, which a promotion waits for, is flushed when it has ended.
  */
-const REPAIR_SNAPSHOT_SIZE = [
-  'read_wal() { od -An -j"$1" -N4 -tu4 --endian=big "$wal"; }',
-  `for meta in "$data"/rsnapshots/*[0-9]/meta.json; do grep -qs '"Size":0' "$meta" || continue`,
-  'wal=${meta%/*}.db-wal; length=$(stat -c %s "$wal" 2>/dev/null || echo 0)',
-  'if [ $length -gt 32 ]; then page=$(read_wal 8) && pages=$(read_wal $((length - page - 20))) || continue',
-  'size=$((page * pages)); else size=$(stat -c %s "${wal%-wal}" "$data"/rsnapshots/*.db 2>/dev/null | head -n 1); fi',
-  `sed 's/"Size":0/"Size":'\${size:-0}/ "$meta" >"$meta.new"; sync "$meta.new"; mv "$meta.new" "$meta"; done`,
+const SYNC_SNAPSHOTS = [
+  '[ ! -e "$data/raft/peers.json" ] || chattr -S "$data/rsnapshots" 2>/dev/null || true',
+  '([ $role = member ] || exit; until [ -d "$data/rsnapshots" ] && [ ! -e "$data/raft/peers.json" ]',
+  'do sleep 0.5; kill -0 $$ 2>&- || exit; done',
+  'chattr +S "$data/rsnapshots" 2>/dev/null || echo "the file system cannot protect the snapshots from a power cut" >&2',
+  'set +e; chattr +S "$data"/rsnapshots/*.db 2>/dev/null; sync "$data"/rsnapshots/*.db 2>/dev/null) & :',
 ].join('; ');
 
 /** The script is one line, because systemd allows no line breaks. */
 const SCRIPT = [
-  'set -e; file=$1; launched=$2; root=$3; data=$3; learner=$4; shift 4; folder=; peers=; flags=',
+  'set -e; file=$1; launched=$2; root=$3; data=$3; learner=$4; node=$5; repair=$6; shift 6; folder=; peers=; flags=',
   `guard() { ${GUARD}; }; has_room() { ${HAS_ROOM}; }`,
   '[ ! -e "$file" ] || { read -r folder peers flags; read -r state || true; [ -z "$folder" ] || read -r learner || true; } <"$file"',
   // A directory that has left epoch 0 must never meet the nodes of epoch 0 again.
@@ -170,24 +166,28 @@ const SCRIPT = [
   WATCH_DISK,
   '[ -z "$folder" ] || { data=$data/$folder; mkdir -p "$data/raft"; }',
   CHOOSE_MEMBER,
-  REPAIR_SNAPSHOT,
-  REPAIR_SNAPSHOT_SIZE,
   READ_IDENTITY,
+  REPAIR_SNAPSHOTS,
   RECOVER,
+  SYNC_SNAPSHOTS,
   NO_STATISTICS,
   NO_NEEDLESS_JOIN,
   'guard "$1"; exec "$@" $flags "$data"',
 ].join('; ');
 
+export interface LauncherFiles {
+  readonly epoch: string;
+  readonly launched: string;
+  /** Node.js, and the program of cluster/store/snapshots/repair-main.ts. */
+  readonly node: string;
+  readonly repair: string;
+}
+
 /**
  * @param command rqlited and its arguments, the last of which is the data directory.
  * @param learnerFlags The result of `renderLearnerFlags` for the first epoch.
  */
-export function launchRqlited(
-  files: { readonly epoch: string; readonly launched: string },
-  command: Command,
-  learnerFlags = '-',
-): Command {
+export function launchRqlited(files: LauncherFiles, command: Command, learnerFlags = '-'): Command {
   const data = command.at(-1) ?? '';
   return [
     '/bin/sh',
@@ -198,6 +198,8 @@ export function launchRqlited(
     files.launched,
     data,
     learnerFlags,
+    files.node,
+    files.repair,
     ...command.slice(0, -1),
   ];
 }

@@ -18,6 +18,7 @@ import { listAddresses } from '../membership/this-machine.js';
 import { findThisNode } from '../membership/this-node.js';
 import { RESET_MARKER } from '../reset/machine-reset.js';
 import { systemdManager } from '../host/systemd-manager.js';
+import { readSnapshotReport } from './local-store.js';
 import type { ScreenFacts } from './screen.js';
 
 const DEADLINE_MS = 2000;
@@ -33,12 +34,13 @@ async function readMembership(clock: Clock): Promise<ScreenFacts['membership']> 
   const { role, address, serviceAddress = address } = getHost(site, node.nodeId);
   const required = planServices(site, node).filter(({ enabledBy }) => enabledBy === undefined);
   const at = (path: string) => ({ path, deadlineMs: DEADLINE_MS, clock });
-  const [services, report, vault] = await Promise.all([
+  const [services, report, vault, snapshot] = await Promise.all([
     systemdManager(clock)
       .status(required.map(({ name }) => name))
       .catch(unknown),
     socketClient<NodeServiceContract>(at(`${node.paths.run}/node/admin.sock`))('status').catch(unknown),
     socketClient<VaultConsoleContract>(at(vaultFiles(node).socket))('status').catch(unknown),
+    readSnapshotReport(node, clock),
   ]);
   return {
     siteId: site.siteId,
@@ -49,6 +51,7 @@ async function readMembership(clock: Clock): Promise<ScreenFacts['membership']> 
     stoppedServices: services?.filter(({ state }) => state !== 'running').map(({ name }) => name),
     node: report,
     vaultState: vault?.state,
+    isSnapshotDamaged: snapshot !== undefined && snapshot.state !== 'repaired',
   };
 }
 

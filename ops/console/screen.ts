@@ -21,6 +21,7 @@ export interface MemberFacts {
   /** These two are undefined if the machine has no such service, or if it does not answer. */
   readonly node: Pick<NodeServiceStatus, 'daemons' | 'isFenced' | 'isolatedSinceWallMs'> | undefined;
   readonly vaultState: VaultStatus['state'] | undefined;
+  readonly isSnapshotDamaged?: boolean;
 }
 
 export interface SetupFacts {
@@ -45,6 +46,7 @@ export interface ScreenFacts {
 
 const LABEL_WIDTH = 13;
 const LOG_IN = 'Log in and create a support bundle.';
+const SNAPSHOT_DAMAGED = "The store's snapshot is damaged. Log in and choose Recovery > Store.";
 const ROLES = { full: 'node', witness: 'witness', vault: 'vault host' };
 
 const VAULT_PROBLEMS: Readonly<Record<VaultStatus['state'], readonly string[]>> = {
@@ -75,6 +77,7 @@ function listMemberProblems(member: MemberFacts): readonly string[] {
   );
   const isSilent = role === 'full' && node === undefined && !stopped.includes('node');
   return [
+    ...(member.isSnapshotDamaged === true ? [SNAPSHOT_DAMAGED] : []),
     ...(stopped.length > 0 ? [`Not running: ${stopped.join(', ')}.`, `If this lasts: ${LOG_IN}`] : []),
     ...(unready.length > 0 ? [`Not ready: ${unready.map(({ name }) => name).join(', ')}.`] : []),
     ...(isSilent ? ['The node service does not respond.'] : []),

@@ -2,10 +2,9 @@
 import { readdir, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { unitName } from '#firmware-config/render/systemd-unit.js';
-import { printable, refusal, type Dialog } from './dialog.js';
+import { refusal, type Dialog } from './dialog.js';
 import { openStore, QUERY_DEADLINE_MS, type LocalStore } from './local-store.js';
 import type { MenuEntry } from './session.js';
-import { planSnapshotRepair } from './snapshot-metadata.js';
 
 const RQLITED = unitName('rqlited');
 const START_DEADLINE_MS = 120_000;
@@ -22,25 +21,29 @@ async function awaitLeader({ terminal, clock }: Dialog, hasLeader: () => Promise
   terminal.print('The store works.');
 }
 
+/** rqlited's launcher repairs a snapshot by itself, unless that needs an operator's word on the voters (docs/adr/0159). */
 async function repairSnapshot(dialog: Dialog, store: LocalStore): Promise<void> {
-  const { site, own, folder, hasLeader, hasLeaderElsewhere, inEpochFolder } = store;
+  const { site, own, hasLeader, hasLeaderElsewhere, inEpochFolder, findSnapshotReport } = store;
   if (await hasLeader()) throw refusal('The store needs no repair.');
-  // The Raft directory, and the peers of a node that has made itself the sole voter (cluster/dr/epoch-state.ts).
-  const [epochFolder = '', peers = '-'] = (await inEpochFolder('[ ! -e epoch ] || head -n 1 epoch'))
-    .trim()
-    .split(' ');
+  // The second word has the peers of a node that has made itself the sole voter (cluster/dr/epoch-state.ts).
+  const [, peers = '-'] = (await inEpochFolder('[ ! -e epoch ] || head -n 1 epoch')).trim().split(' ');
   const isOnlyPrimary = site.nodes.every(({ id, location }) => (id === own.id) === (location === 'site'));
   // With an outdated list of members, this node would elect itself beside the real leader.
   if ((peers === '-' && !isOnlyPrimary) || (await hasLeaderElsewhere()))
     throw refusal('This node is not the sole voter. Repair the database in the panel of another node.');
-  const { snapshotId, voters, apply } = await planSnapshotRepair(folder, epochFolder, dialog.clock);
+  const report = await findSnapshotReport();
+  if (report === undefined || report.state === 'repaired')
+    throw refusal('No snapshot is damaged. The log of rqlited may name another cause.');
+  const { state, snapshotId } = report;
+  if (state === 'unrepairable')
+    throw refusal(`Snapshot ${snapshotId} cannot be repaired. Empty the store, and restore a backup.`);
   await dialog.confirmByName(
-    `The metadata of snapshot ${snapshotId} is damaged, and can be rebuilt.`,
-    `The store will start with these voters: ${printable(voters.join(', '))}.`,
+    `Snapshot ${snapshotId} has its data, but has lost the list of the store's members.`,
+    'The store will start with this node as its only member. Restart the other nodes afterwards.',
     'If another node has become a voter, cancel: the site would get two stores.',
   );
-  await dialog.run('systemctl', 'stop', RQLITED);
-  await apply().finally(() => dialog.restart(RQLITED));
+  await inEpochFolder(`echo ${snapshotId} >sole-voter; chmod 644 sole-voter`);
+  await dialog.restart(RQLITED);
   await awaitLeader(dialog, hasLeader);
 }
 

@@ -5,6 +5,7 @@ import { mkdir } from 'node:fs/promises';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
+import { fileURLToPath } from 'node:url';
 import type { Clock } from '#cluster/base/clock.js';
 import { lastEpochRaftPort, renderLearnerFlags, salvagePorts } from '#cluster/base/epoch-ports.js';
 import type { EpochState } from '#cluster/contracts/node-service.js';
@@ -26,6 +27,8 @@ import { launchRqlited } from '#firmware-config/services/rqlited-launcher.js';
 
 /** rqlited keeps 20 log entries instead of 10,240, and takes a snapshot only for a backup. */
 const FLAGS = ['-raft-snap=16', '-raft-snap-int=1h', '-join-interval=200ms'];
+/** The checks run as a bundle, which lies next to that program. */
+const REPAIR_PROGRAM = fileURLToPath(new URL('store-repair.js', import.meta.url));
 const RESTART_MS = 1000;
 const BACKUP_DEADLINE_MS = 60_000;
 const STALL_AFTER_BYTES = 200_000;
@@ -79,7 +82,7 @@ export class TrialNode {
     const files = epochFiles(this.config);
     await mkdir(files.runFolder, { recursive: true });
     const [program, ...args] = launchRqlited(
-      files,
+      { ...files, node: process.execPath, repair: REPAIR_PROGRAM },
       [this.config.paths.rqlited, ...FLAGS, ...flags, ...rqlitedArguments(this.site, this.config)],
       renderLearnerFlags(storeTopology(this.site, this.config), 0),
     );

@@ -155,6 +155,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
   'last-copy': {
     sources: [
       'cluster/dr/member-files.ts',
+      'cluster/store/snapshots/decide-repair.ts',
       'ops/console/store-menu.ts',
       'ops/console/vault-keys.ts',
       'ops/disks/',
@@ -170,6 +171,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'cluster/dr/epoch-keeper.ts',
       'cluster/dr/epoch-state.ts',
       'cluster/dr/held-work.ts',
+      'cluster/dr/leader-return.ts',
       'cluster/dr/member-keeper.ts',
       'cluster/dr/preconditions.ts',
       'cluster/dr/raft-members.ts',

@@ -1,11 +1,10 @@
 /** The launcher's care for the store's disk (docs/adr/0088). The store qualification fills the disk of a real rqlited. */
 import { execFileSync } from 'node:child_process';
 import { copyFile, mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
-import { RealClock } from '#cluster/base/clock.js';
 import { launchRqlited } from '#firmware-config/services/rqlited-launcher.js';
-import { planSnapshotRepair } from '#ops/console/snapshot-metadata.js';
 import { assert, spec } from '#test/support/spec.js';
 import { EpochNode, STEADY_LEADER } from '#test/support/store/epoch-node.js';
+import { launcherFiles } from '#test/support/store/launcher-files.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { Ledger } from '#test/support/store/member-scene.js';
 import { waitFor } from '#test/support/wait.js';
@@ -15,7 +14,7 @@ const WAIT = { deadlineMs: 20_000, intervalMs: 200 };
 spec('a full disk under the store', { deadlineMs: 120_000 }, (it) => {
   it('leaves no working copy of a killed rqlited for the next one to find', async (t) => {
     const folder = makeFolder(t);
-    const files = { epoch: `${folder}/epoch`, launched: `${folder}/launched` };
+    const files = launcherFiles(folder);
     await writeFile(files.epoch, 'epoch-1 -\n');
     await mkdir(`${folder}/data/epoch-1`, { recursive: true });
     for (const name of ['raft.db', 'recovery.db', 'recovery.db-wal', 'rqlite-restore-123'])
@@ -24,62 +23,60 @@ spec('a full disk under the store', { deadlineMs: 120_000 }, (it) => {
     assert.is(execFileSync(program, args, { encoding: 'utf8' }), 'raft\nraft.db\nsole-member\n');
   });
 
-  for (const layout of ['pair+dr', 'alone'] as const)
-    it(`starts with every write applied once after the metadata of a snapshot was left empty: ${layout}`, async (t) => {
-      const { a, b } = await EpochNode.startSite(t, layout, STEADY_LEADER);
-      const write = (sql: string) =>
-        (layout === 'alone' ? a : b).store.execute([[sql]], 10_000).then(() => true);
-      const untilCount = (count: number) =>
-        waitFor(
-          `node a has ${String(count)} rows`,
-          async () => (await a.store.query(['SELECT n FROM marks'], 'none', 3000)).length === count,
-          WAIT,
-        );
-      await a.powerOff();
-      a.flags = [...STEADY_LEADER, '-raft-snap=1', '-raft-snap-int=200ms'];
-      await a.powerOn();
-      await waitFor(
-        'the store accepts writes',
-        () => write('CREATE TABLE IF NOT EXISTS marks (n INTEGER)'),
+  // store-snapshots.test.ts has the cases of a sole voter.
+  it('starts with every write applied once after the metadata of a snapshot was left empty', async (t) => {
+    const { a, b } = await EpochNode.startSite(t, 'pair+dr', STEADY_LEADER);
+    const write = (sql: string) => b.store.execute([[sql]], 10_000).then(() => true);
+    const untilCount = (count: number) =>
+      waitFor(
+        `node a has ${String(count)} rows`,
+        async () => (await a.store.query(['SELECT n FROM marks'], 'none', 3000)).length === count,
         WAIT,
       );
-      const snapshotAfterWrite = async (count: number, before?: string) => {
-        await write('INSERT INTO marks VALUES (1)');
-        await untilCount(count);
-        return waitFor(
-          'one finished snapshot is left',
-          async () => {
-            const [id = '', ...others] = (await readdir(a.snapshotFolder)).filter((name) =>
-              /^[\d-]+$/.test(name),
-            );
-            const meta = await readFile(`${a.snapshotFolder}/${id}/meta.json`, 'utf8');
-            // A snapshot without the last write would be followed by another, which the power cut could interrupt.
-            const { Index: index } = JSON.parse(meta) as { Index: number };
-            const isLast = id !== before && index >= (await a.store.readDatabaseIndex(3000));
-            return others.length === 0 && isLast && { id, meta };
-          },
-          WAIT,
-        );
-      };
-      const older = await snapshotAfterWrite(1);
-      await snapshotAfterWrite(2, older.id);
-      await a.powerOff();
-      // This is what rqlited leaves if the disk fills up as it finishes the newest snapshot.
-      const ids = (await readdir(a.snapshotFolder)).filter((name) => /^[\d-]+\.db$/.test(name));
-      await writeFile(`${a.snapshotFolder}/${String(ids[0]).replace('.db', '')}/meta.json`, '');
-      await mkdir(`${a.snapshotFolder}/${older.id}`);
-      await writeFile(`${a.snapshotFolder}/${older.id}/meta.json`, older.meta);
-      // The launcher leaves a sole voter to the console.
-      if (layout === 'alone') await (await planSnapshotRepair(a.dataFolder, '', new RealClock())).apply();
-      await a.powerOn();
-      await untilCount(2);
-      await waitFor(
-        'the store accepts writes',
-        () => write('INSERT OR IGNORE INTO marks (rowid) VALUES (3)'),
+    await a.powerOff();
+    // The log stays whole, as it does until a snapshot has been finished.
+    a.flags = [...STEADY_LEADER, '-raft-snap-wal-size=1', '-raft-snap-int=200ms'];
+    await a.powerOn();
+    await waitFor(
+      'the store accepts writes',
+      () => write('CREATE TABLE IF NOT EXISTS marks (n INTEGER)'),
+      WAIT,
+    );
+    const snapshotAfterWrite = async (count: number, before?: string) => {
+      await write('INSERT INTO marks VALUES (1)');
+      await untilCount(count);
+      return waitFor(
+        'one finished snapshot is left',
+        async () => {
+          const [id = '', ...others] = (await readdir(a.snapshotFolder)).filter((name) =>
+            /^[\d-]+$/.test(name),
+          );
+          const meta = await readFile(`${a.snapshotFolder}/${id}/meta.json`, 'utf8');
+          // A snapshot without the last write would be followed by another, which the power cut could interrupt.
+          const { Index: index } = JSON.parse(meta) as { Index: number };
+          const isLast = id !== before && index >= (await a.store.readDatabaseIndex(3000));
+          return others.length === 0 && isLast && { id, meta };
+        },
         WAIT,
       );
-      await untilCount(3);
-    });
+    };
+    const older = await snapshotAfterWrite(1);
+    await snapshotAfterWrite(2, older.id);
+    await a.powerOff();
+    // This is what rqlited leaves if the disk fills up as it finishes the newest snapshot.
+    const ids = (await readdir(a.snapshotFolder)).filter((name) => /^[\d-]+\.db$/.test(name));
+    await writeFile(`${a.snapshotFolder}/${String(ids[0]).replace('.db', '')}/meta.json`, '');
+    await mkdir(`${a.snapshotFolder}/${older.id}`);
+    await writeFile(`${a.snapshotFolder}/${older.id}/meta.json`, older.meta);
+    await a.powerOn();
+    await untilCount(2);
+    await waitFor(
+      'the store accepts writes',
+      () => write('INSERT OR IGNORE INTO marks (rowid) VALUES (3)'),
+      WAIT,
+    );
+    await untilCount(3);
+  });
 
   for (const isApplied of [false, true])
     it(`enters the size of a snapshot that was cut off ${isApplied ? 'after' : 'before'} its log was applied`, async (t) => {
@@ -91,14 +88,16 @@ spec('a full disk under the store', { deadlineMs: 120_000 }, (it) => {
       const folder = makeFolder(t);
       const snapshot = `${folder}/data/rsnapshots/2-90-1`;
       await mkdir(snapshot, { recursive: true });
-      await writeFile(`${snapshot}/meta.json`, '{"Index":90,"Size":0}');
+      await writeFile(`${snapshot}/meta.json`, '{"ID":"2-90-1","Size":0}');
+      await mkdir(`${folder}/data/rsnapshots/2-80-1`);
+      await writeFile(`${folder}/data/rsnapshots/2-80-1/meta.json`, '{"ID":"2-80-1","Size":1}');
       for (const suffix of isApplied ? [''] : ['', '-wal'])
         await copyFile(`${a.dataFolder}/db.sqlite${suffix}`, `${snapshot}.db${suffix}`);
-      const files = { epoch: `${folder}/epoch`, launched: `${folder}/launched` };
+      const files = launcherFiles(folder);
       const [program, ...args] = launchRqlited(files, ['true', `${folder}/data`]);
       execFileSync(program, args);
       assert.equal(JSON.parse(await readFile(`${snapshot}/meta.json`, 'utf8')), {
-        Index: 90,
+        ID: '2-90-1',
         Size: isApplied ? (await stat(`${snapshot}.db`)).size : row?.['size'],
       });
     });
@@ -110,7 +109,7 @@ spec('a full disk under the store', { deadlineMs: 120_000 }, (it) => {
         writeFile(`${folder}/${name}`, `#!/bin/sh\n${line}\n`, { mode: 0o755 });
       await script('stat', `printf x >>${folder}/count; exec /usr/bin/stat "$@"`);
       if (!hasPerl) await script('perl', 'exit 1');
-      const files = { epoch: `${folder}/epoch`, launched: `${folder}/launched` };
+      const files = launcherFiles(folder);
       // It stands for an rqlited that runs through several measurements.
       await script('rqlited', 'case $1 in -version|-h) ;; *) sleep 3 ;; esac');
       const [program, ...args] = launchRqlited(files, [`${folder}/rqlited`, `${folder}/data`]);

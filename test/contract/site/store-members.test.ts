@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { MemberFiles } from '#cluster/dr/member-files.js';
 import { launchRqlited } from '#firmware-config/services/rqlited-launcher.js';
+import { launcherFiles } from '#test/support/store/launcher-files.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { EpochNode } from '#test/support/store/epoch-node.js';
@@ -148,7 +149,7 @@ spec('the members of the store', { deadlineMs: 300_000 }, (it) => {
 spec("rqlited's launcher", (it) => {
   it('has an accepted learner join, because bootstrapping ends at any stray heartbeat', async (t) => {
     const folder = makeFolder(t);
-    const files = { epoch: `${folder}/epoch`, launched: `${folder}/launched` };
+    const files = launcherFiles(folder);
     const command = ['echo', '-node-id=a', '-bootstrap-expect', '2', '-join=a,b', `${folder}/data`] as const;
     const [program, ...args] = launchRqlited(files, command, '-raft-non-voter -bootstrap-expect=0 -join=b');
     const launch = () => execFileSync(program, args, { encoding: 'utf8' });

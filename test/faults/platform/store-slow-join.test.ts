@@ -31,6 +31,7 @@ import { repairSnapshot } from '#ops/membership/repair-snapshot.js';
 import { archiveOutput } from '#test/support/daemon-logs.js';
 import { findFreePortRange } from '#test/support/free-port.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { REPAIR_PROGRAM } from '#test/support/store/launcher-files.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { RQLITED } from '#test/support/store/test-rqlited.js';
 import { waitFor } from '#test/support/wait.js';
@@ -93,7 +94,7 @@ class StoreNode {
     // With this file, later versions reuse their live database, which would hide a damaged snapshot.
     await rm(`${this.config.paths.data}/rqlite/clean_snapshot`, { force: true });
     const command = [RQLITED, ...FLAGS, ...rqlitedArguments(this.site, this.config)] as const;
-    const [program, ...args] = hasGuard ? launchRqlited(files, command) : command;
+    const [program, ...args] = hasGuard ? launchRqlited({ ...files, ...REPAIR_PROGRAM }, command) : command;
     this.#child = archiveOutput(spawn(program, args), `rqlited-${this.config.nodeId}`);
   }
 

@@ -1,9 +1,10 @@
 /** The `single` layout: one node with one address, alone behind NAT or with a DR node that does not vote. */
+import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import type { Box } from '#ops/tooling/lab/box.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { CallLab, CARRIER_HZ } from '#test/support/box/call-lab.js';
-import { makeTestBox, requestStore, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { clock, makeTestBox, requestStore, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';
 import { EMERGENCY_NUMBER, StorySite } from '#test/support/site/story.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
@@ -100,5 +101,43 @@ spec('a single site', { deadlineMs: 180_000 }, (it) => {
     await waitFor('the store accepts writes', () => RecordingClient.open(box, ADDRESS), PATIENT);
     await box.powerOn('d');
     await waitFor('the DR node has the accounts', async () => (await countAccounts()) > 0, PATIENT);
+  });
+
+  it('repairs a snapshot after a power cut, and rings for an emergency even if it cannot', async (t) => {
+    const box = await startSingle(t, [NODE, DR_NODE]);
+    await waitFor('the store accepts writes', () => RecordingClient.open(box, ADDRESS), PATIENT);
+    // The DR node's panel works from its own replica.
+    const panel = await waitFor(
+      'the DR panel opens',
+      () => RecordingClient.open(box, DR_NODE.address),
+      PATIENT,
+    );
+    const lab = await CallLab.open(box);
+    t.defer(() => lab.close());
+    const site = new StorySite(box, lab);
+    const cutPowerAfter = async (damage: string, alarm: string): Promise<void> => {
+      const script = `cd /var/lib/wardline/rqlite/rsnapshots; ${damage}; chown -R --reference=. .`;
+      await run(diesWithParent(await box.commandOn('a', ['sh', '-ec', script])), { clock });
+      await box.kill('a');
+      await box.powerOn('a');
+      await waitFor(
+        `the alarm ${alarm} is raised`,
+        async () => {
+          const codes = (await panel.call<SiteSnapshot>('dutyManager', 'live')).alarms.map(
+            ({ code }) => code,
+          );
+          return codes.includes(alarm) || notYet(codes);
+        },
+        PATIENT,
+      );
+    };
+    await cutPowerAfter('mkdir 9-999999-1; true >9-999999-1/meta.json', 'snapshotRepaired');
+    await waitFor('the store is back', () => RecordingClient.open(box, ADDRESS), PATIENT);
+
+    const withoutData = `rm -rf ./*; mkdir 9-999999-1; echo '{"ID":"9-999999-1"}' >9-999999-1/meta.json`;
+    await cutPowerAfter(withoutData, 'snapshotDamaged');
+    await lab.openCarrier();
+    const phone = await site.logInAgent('8001');
+    await site.answer(phone, await site.dial(EMERGENCY_NUMBER, '13800130702'));
   });
 });

@@ -35,12 +35,15 @@ const MAKE_HSM = `set -e; mkdir /srv/hsm /tmp/driver; cd /tmp/driver
 const MAKE_DEB = `set -e; rm ~root/vendor.tar.gz; cd /tmp/driver; install -D libvendor.so deb/usr/lib/libvendor.so; mkdir deb/DEBIAN
   printf '%s\\n' 'Package: vendor' 'Version: 2' 'Architecture: amd64' 'Maintainer: Vendor' 'Description: driver' >deb/DEBIAN/control
   dpkg-deb --build deb ~root/vendor_2_amd64.deb`;
-/** What rqlited leaves if the disk fills up as it finishes a snapshot. The first command has the lab's rqlited take one. */
-const DAMAGE_SNAPSHOT = `set -e; wardline store repair-snapshot; systemctl stop wardline-rqlited
-  cd /var/lib/wardline/rqlite/rsnapshots
-  id=$(basename *.db .db); cp -a $id 1-1-1; true >$id/meta.json
-  sed -i -E 's/"ID":"[^"]*","Index":[0-9]+,"Term":[0-9]+/"ID":"1-1-1","Index":1,"Term":1/' 1-1-1/meta.json
-  systemctl start wardline-rqlited`;
+/**
+ * Leaves no record of the store's members, so that the launcher cannot repair the snapshot by itself: a recovery empties the Raft log.
+ */
+const DAMAGE_SNAPSHOT = `set -e; systemctl stop wardline-rqlited; cd /var/lib/wardline/rqlite
+  sed -E 's/-node-id=(.*) -raft-adv-addr=(.*)/[{"id":"\\1","address":"\\2"}]/' sole-member >raft/peers.json
+  chown rqlite: raft/peers.json; systemctl start wardline-rqlited
+  while [ -e raft/peers.json ]; do sleep 1; done; systemctl stop wardline-rqlited
+  true >rsnapshots/$(basename rsnapshots/*.db .db)/meta.json; systemctl start wardline-rqlited
+  until grep -q membersUnknown /run/wardline/rqlite/launched.snapshot; do sleep 1; done`;
 const NEW_PIN: Answer = [/New PIN: (\S+)[^]*your notes: /, ''];
 const FINGERPRINT = /(?:[\dA-F]{4}-){5}[\dA-F]{4}/;
 const { serviceAddress, timeServer, administrator, keys } = ANSWERS;

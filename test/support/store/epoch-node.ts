@@ -22,6 +22,7 @@ import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { compareReplica } from '#cluster/store/compare-replica.js';
 import { RqliteClient, type RaftStatus } from '#cluster/store/rqlite-client.js';
 import { launchRqlited } from '#firmware-config/services/rqlited-launcher.js';
+import { launcherFiles } from './launcher-files.js';
 import { RaftLink } from './raft-link.js';
 import { raftTimers } from './rqlited-group.js';
 import { RQLITED } from './test-rqlited.js';
@@ -61,6 +62,7 @@ interface Running {
   readonly control: DrControl;
   readonly storeControl: StoreControl;
   readonly stopping: AbortController;
+  readonly restartStore: () => Promise<void>;
 }
 
 export class EpochNode {
@@ -138,7 +140,7 @@ export class EpochNode {
   }
 
   get #files() {
-    return { epoch: `${this.#folder}/epoch`, launched: `${this.#folder}/launched` };
+    return launcherFiles(this.#folder);
   }
 
   get members(): MemberFiles {
@@ -170,10 +172,7 @@ export class EpochNode {
     this.#raftAddress = this.#raftAddress.replace('127.0.0.', '127.0.3.');
   }
 
-  /**
-   * Restarts the running nodes with the current list of nodes. They stop cleanly, as under systemd: a sole voter that is
-   * killed while it finishes a snapshot needs the console's repair.
-   */
+  /** Restarts the running nodes with the current list of nodes. They stop cleanly, as under systemd. */
   async applySite(): Promise<void> {
     const running = this.nodes.filter((node) => node.#running !== undefined);
     for (const node of running) await node.#stop('SIGTERM');
@@ -192,6 +191,19 @@ export class EpochNode {
 
   get storeControl(): StoreControl {
     return this.#running!.storeControl;
+  }
+
+  get isStoreRunning(): boolean {
+    return this.#child?.exitCode === null;
+  }
+
+  restartStore(): Promise<void> {
+    return this.#running!.restartStore();
+  }
+
+  async takeSnapshot(): Promise<void> {
+    const { status } = await fetch(`http://${this.#httpAddress}:${this.#port}/snapshot`, { method: 'POST' });
+    if (status !== 200) throw new Error(`node ${this.id} has taken no snapshot: status ${status}`);
   }
 
   async readRole(): Promise<string> {
@@ -260,7 +272,7 @@ export class EpochNode {
       clock,
     });
     const storeControl: StoreControl = new StoreControl({ ...common, nodes: this.nodes, keeper });
-    this.#running = { file, keeper, control, storeControl, stopping };
+    this.#running = { file, keeper, control, storeControl, stopping, restartStore: common.restartStore };
     const statuses = new Map<string, RaftStatus>();
     for (const { id, store } of this.nodes)
       every(1000, { clock, signal: stopping.signal }, () =>

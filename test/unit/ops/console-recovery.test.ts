@@ -1,8 +1,7 @@
 /** The decisions behind the console's recovery entries. test/package/image/console-recovery.test.ts runs them on appliances. */
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
-import { dirname } from 'node:path';
 import { RealClock } from '#cluster/base/clock.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { TOKEN_FORMS } from '#firmware-config/render/vault-token.js';
@@ -10,10 +9,9 @@ import { Dialog } from '#ops/console/dialog.js';
 import { withCopy } from '#ops/console/files.js';
 import { listRecoveryMenu } from '#ops/console/recovery-menu.js';
 import { changeSettings, listSettings } from '#ops/console/site-settings.js';
-import { planSnapshotRepair } from '#ops/console/snapshot-metadata.js';
 import { IdleError, type Terminal } from '#ops/console/terminal.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
-import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 
 const clock = new RealClock();
@@ -92,48 +90,6 @@ spec("the console's site settings", (it) => {
     };
     for (const [name, value] of Object.entries(wrong))
       assert.throws(() => change({ [name]: value }), new RegExp(name));
-  });
-});
-
-spec("the repair of a snapshot's metadata", (it) => {
-  const Configuration = {
-    Servers: [
-      { ID: 'a', Suffrage: 0 },
-      { ID: 'd', Suffrage: 1 },
-    ],
-  };
-  const older = {
-    '2-9-1/meta.json': JSON.stringify({ ID: '2-9-1', Index: 9, Term: 2, Configuration, Size: 1 }),
-  };
-  const plan = async (t: TestContext, files: Record<string, string>) => {
-    const folder = makeFolder(t);
-    const snapshots = `${folder}/epoch-1/rsnapshots`;
-    for (const [name, content] of Object.entries(files)) {
-      await mkdir(dirname(`${snapshots}/${name}`), { recursive: true });
-      await writeFile(`${snapshots}/${name}`, content);
-    }
-    return { snapshots, ...(await planSnapshotRepair(folder, 'epoch-1', clock)) };
-  };
-
-  it('rebuilds an empty, torn or zeroed file', async (t) => {
-    for (const damaged of ['', '{"Version":1,"ID', '\0\0\0']) {
-      const { snapshots, voters, apply } = await plan(t, {
-        ...older,
-        '2-10-5/meta.json': damaged,
-        '2-10-5.db': 'data',
-      });
-      const read = () => readFile(`${snapshots}/2-10-5/meta.json`, 'utf8');
-      assert.equal([voters, await read()], [['a'], damaged]);
-      await apply();
-      assert.equal(JSON.parse(await read()), { ID: '2-10-5', Index: 10, Term: 2, Configuration, Size: 4 });
-      assert.ok(existsSync(`${snapshots}/FULL_NEEDED`));
-    }
-  });
-
-  it('refuses without damage, without the data, or without an older snapshot', async (t) => {
-    await assertRejects(plan(t, older), /No snapshot is damaged/);
-    await assertRejects(plan(t, { ...older, '2-10-5/meta.json': '' }), /restore a backup/);
-    await assertRejects(plan(t, { '2-10-5/meta.json': '', '2-10-5.db': 'data' }), /restore a backup/);
   });
 });
 

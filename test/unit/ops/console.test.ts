@@ -46,6 +46,7 @@ spec('the console screen', (it) => {
       [{ membership: { ...MEMBER, stoppedServices: undefined } }, /unknown/],
       [{ membership: { ...MEMBER, node: undefined } }, /does not respond/],
       [{ membership: { ...MEMBER, vaultState: 'sealed' } }, /locked/],
+      [{ membership: { ...MEMBER, isSnapshotDamaged: true } }, /snapshot is damaged[^]*Recovery >/],
       [{ membership: { ...MEMBER, isRevoked: true } }, /removed/],
       [{ membership: 'none' }, /Not set up/],
       [{ membership: 'unreadable' }, /cannot be read/],

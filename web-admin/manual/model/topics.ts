@@ -194,6 +194,7 @@ const ALARMS: Readonly<Record<string, Guide>> = {
   routing: ['administrator/call-handling', 'routing-rules', '路由规则'],
   runningOut: ['administrator/nodes', 'forecast', '容量预测'],
   seal: ['administrator/restore', 'store-integrity', '数据完整性'],
+  snapshot: ['administrator/alerts', 'a-damaged-snapshot', '快照损坏'],
   syslog: ['administrator/syslog-snmp'],
   speech: ['administrator/speech'],
   test: ['administrator/call-handling', 'test-calls', '拨测'],

@@ -50,3 +50,20 @@ cases(
     ['is written once', 'earlier', 'earlier'],
   ],
 );
+
+cases(
+  "the launcher's report on the snapshots",
+  (line: string | undefined, t) => {
+    const launched = `${makeFolder(t)}/launched`;
+    if (line !== undefined) writeFileSync(`${launched}.snapshot`, line);
+    return new MemberFiles({ epoch: '', launched }).findSnapshotReport();
+  },
+  [
+    ['dates a repair', 'repaired 1700\n', { state: 'repaired', wallMs: 1700 }],
+    ['names a damaged one', 'membersUnknown 2-9-1\n', { state: 'membersUnknown', snapshotId: '2-9-1' }],
+    ['is empty if all is well', '\n', undefined],
+    ['is absent before the first start', undefined, undefined],
+    ['puts no command into the console', 'unrepairable 2-9-1\n;reboot\n', undefined],
+    ['is not the end of another file', 'root:x\nrepaired 1\n', undefined],
+  ],
+);

@@ -65,7 +65,7 @@ const REVIEWED: Readonly<Record<string, string>> = {
   'ops/console/read-facts.ts (3)': 'sockets, and the free space of the top folder',
   'ops/console/root-account.ts (3)': 'only tests that top folders exist',
   'ops/console/files.ts (2)': "root's own mount point and folder",
-  'ops/console/local-store.ts (2)':
+  'ops/console/local-store.ts (3)':
     'renames a top folder, deletes one that no service can write to, and otherwise acts as the owner',
   'ops/console/tang-menu.ts (1)': "root's own file in /run",
   'ops/console/vault-token.ts (1)': 'a socket; otherwise acts as the owner',

@@ -1,4 +1,5 @@
 import { mkdirSync, readdirSync } from 'node:fs';
+import type { SnapshotReport } from '#cluster/contracts/node-service.js';
 import { listStoreMenu } from '#ops/console/store-menu.js';
 import { cases } from '#test/support/cases.js';
 import type { TestContext } from '#test/support/spec.js';
@@ -14,6 +15,7 @@ interface Given {
   /** `withThis`: the others have a leader only while this node's store runs. */
   readonly others?: 'work' | 'withThis';
   readonly epochLine?: string;
+  readonly snapshot?: SnapshotReport;
   readonly folders?: readonly string[];
 }
 
@@ -30,9 +32,10 @@ async function choose(title: string, given: Given, t: TestContext) {
     hasLeader: async () => hasLeader || dialog.clock.monotonicMs() >= (given.leaderAfterMs ?? Infinity),
     hasLeaderElsewhere: async () => others === 'work' || (others === 'withThis' && !steps.includes('stop')),
     async inEpochFolder(script: string) {
-      if (script.startsWith('rm')) steps.push(script);
+      if (!script.includes('head')) steps.push(script);
       return epochLine;
     },
+    findSnapshotReport: async () => given.snapshot,
     setAside: async () => steps.push('set aside'),
   };
   const entry = listStoreMenu(dialog, async () => store as never).find((one) => one.title === title)!;
@@ -104,5 +107,28 @@ cases(
     ['not on one of a pair that has followed an epoch', { epochLine: '1 -\n' }, false],
     ['not while another node has a leader', { nodes: 'ad', others: 'work' }, false],
     ['not while the store works', { nodes: 'ad', hasLeader: true }, false],
+  ],
+);
+
+const UNKNOWN = { state: 'membersUnknown', snapshotId: '2-9-1' } as const;
+
+cases(
+  "repairing a sole voter's snapshot",
+  (given: Given, t) =>
+    choose("Repair a sole voter's snapshot", { nodes: 'a', leaderAfterMs: 3000, ...given }, t),
+  [
+    [
+      'confirms the voter for that snapshot',
+      { snapshot: UNKNOWN },
+      'echo 2-9-1 >sole-voter; chmod 644 sole-voter, restart',
+    ],
+    ["needs the machine's name", { snapshot: UNKNOWN, answer: 'yes' }, WRONG_NAME],
+    [
+      'needs the data',
+      { snapshot: { ...UNKNOWN, state: 'unrepairable' } },
+      'Snapshot 2-9-1 cannot be repaired',
+    ],
+    ['needs a damage', {}, 'No snapshot is damaged'],
+    ['needs one that is left', { snapshot: { state: 'repaired', wallMs: 1 } }, 'No snapshot is damaged'],
   ],
 );

@@ -177,6 +177,22 @@ export const messages = {
     en: 'Calls continue, and their records wait on disk. If that node’s disk is full, free some space. Otherwise, repair the database under Disaster recovery.',
     zh: '通话不受影响，话单暂存在磁盘上。若该节点磁盘已满，请释放空间；否则请在“容灾恢复 → 灾备”页修复数据库。',
   },
+  'alarm.snapshotDamaged': {
+    en: 'The database on node {node} does not start: its snapshot is damaged',
+    zh: '节点 {node} 的数据库无法启动：快照已损坏',
+  },
+  'alarm.snapshotDamaged.next': {
+    en: 'Calls continue. If the node is the only voter, choose “Recovery → Store → Repair a sole voter’s snapshot” at its console. Otherwise, repair the database under Disaster recovery.',
+    zh: '通话不受影响。若该节点是唯一的投票节点，请在其控制台选择“Recovery → Store → Repair a sole voter’s snapshot”；否则请在“容灾恢复 → 灾备”页修复数据库。',
+  },
+  'alarm.snapshotRepaired': {
+    en: 'Node {node} has repaired an interrupted snapshot of its database',
+    zh: '节点 {node} 已修复其数据库中被中断的快照',
+  },
+  'alarm.snapshotRepaired.next': {
+    en: 'The damaged files are kept on the node. Find out whether it lost power or ran out of disk space. This notice ends after a day.',
+    zh: '损坏的文件已留存在该节点上。请查明该节点是否曾断电或磁盘写满。本提示一天后自动消失。',
+  },
   'alarm.replicaDiffers': {
     en: 'The database replica on node {node} differs from the others: {tables}',
     zh: '节点 {node} 的数据库副本与其他节点不一致：{tables}',

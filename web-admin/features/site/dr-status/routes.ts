@@ -1,5 +1,6 @@
 /** Routes and scheduled tasks of the DR page. */
 import Type from 'typebox';
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { strict } from '#appliance/business/base/schemas.js';
 import { method } from '#cluster/base/contract.js';
@@ -14,7 +15,7 @@ import { routeWith } from '#web-admin/http/route.js';
 import { openDrillSite } from '../drills/routes.js';
 import { AGREED_KINDS, agreementStep } from './agreement-step.js';
 import type { Parts } from './feature.js';
-import { MemberWatch } from './member-watch.js';
+import { decideSnapshotAlarms, MemberWatch } from './member-watch.js';
 import { readCopies, type StoreCopy } from './read-copies.js';
 import { readReplication } from './read-replication.js';
 import { prepareRepair, REFUSALS, repairPlan } from './repair-plan.js';
@@ -58,18 +59,21 @@ export function setUp(parts: Parts) {
   const checker = new ReplicaChecker(parts);
   const trend: DrStatus['trend'][number][] = [];
   const watch = new MemberWatch();
+  let snapshotAlarms: readonly FeatureAlarm[] = [];
   const site = openDrillSite(parts);
   operations.addCommands(PEER_CONTRACT, {
     digestRange: (range) => digestRange(parts.replicaOf(parts.settings.node).port, range),
   });
   operations.register(REPAIR_KIND, repairPlan(site));
   operations.endWith(AGREED_KINDS, agreementStep(parts, checker));
-  live.addAlarms(() => [...watch.alarms, ...checker.alarms()]);
+  live.addAlarms(() => [...watch.alarms, ...snapshotAlarms, ...checker.alarms()]);
   schedule({
     name: 'store-members',
     cron: '*/10 * * * * *',
     run: async () => {
-      watch.observe(await commands.ask('node', 'storeMembers'), clock.monotonicMs());
+      const members = await commands.ask('node', 'storeMembers');
+      watch.observe(members, clock.monotonicMs());
+      snapshotAlarms = decideSnapshotAlarms(members, clock.wallMs());
     },
   });
   schedule({
