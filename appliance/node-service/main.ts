@@ -39,6 +39,7 @@ import { vrrpFiles, vrrpInstance } from '#firmware-config/paths/vrrp-files.js';
 import { DrControl } from '#cluster/dr/dr-control.js';
 import { EpochFile } from '#cluster/dr/epoch-file.js';
 import { EpochKeeper } from '#cluster/dr/epoch-keeper.js';
+import { LeaderReturn } from '#cluster/dr/leader-return.js';
 import { MemberFiles } from '#cluster/dr/member-files.js';
 import { MemberKeeper } from '#cluster/dr/member-keeper.js';
 import { StoreControl } from '#cluster/dr/store-control.js';
@@ -282,6 +283,13 @@ async function openEpochs(
     compare: compareReplica,
   }).start();
   const storeControl: StoreControl = new StoreControl({ ...common, nodes: site.nodes, keeper });
+  if (own.location === 'dr')
+    new LeaderReturn({
+      ...common,
+      store,
+      findRecentStatus: () => replicas.responding.get(own.id),
+      survey: () => storeControl.survey(),
+    }).start();
   return { keeper, control, storeControl, lease };
 }
 

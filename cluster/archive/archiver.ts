@@ -20,6 +20,7 @@ import { findExpiryWallMs } from '../store/clock-guard.js';
 import type { DataKey } from '../store/data-key.js';
 import { LISTED, type Store } from '../store/store.js';
 import type { TableRow } from '../store/table-rows.js';
+import { RUNNING_OPERATION } from '../store/tables/operations.js';
 import { findFileHash, unavailable } from './archive-folder.js';
 import type { ArchivePeers } from './copies-port.js';
 import type { FileWorker } from './file-worker.js';
@@ -58,8 +59,6 @@ const YEAR_MS = 366 * DAY_MS;
 /** A file's times are those at which its calls began. */
 const CALL_MS_MAX = DAY_MS;
 
-/** An upgrade may still be rolled back to a release that cannot read the archive, and a restore adds rows table by table. */
-const IS_BUSY = "SELECT 1 FROM operations WHERE state IN ('running', 'undoing') LIMIT 1";
 /** The old site may have holds that a promoted one lacks, and so may the time since a backup. */
 const MAY_LACK_HOLDS = `SELECT 1 FROM site_merges WHERE state = 'pending' UNION ALL
   SELECT 1 FROM backup_settings WHERE name = 'expiryPausedUntil' AND CAST(value AS INTEGER) > ?`;
@@ -97,7 +96,8 @@ export class Archiver implements Job {
     if (this.#done?.oldestKeys === oldestKeys && Math.abs(clock.wallMs() - this.#done.wallMs) < HOUR_MS)
       return IDLE;
     this.#done = undefined;
-    if ((await store.readReplica([IS_BUSY])).length > 0) return IDLE;
+    // An upgrade may still be rolled back to a release that cannot read the archive, and a restore adds rows table by table.
+    if ((await store.readReplica([RUNNING_OPERATION])).length > 0) return IDLE;
     // With a clock that is years ahead, today's calls would count as old.
     const nowWallMs = await findExpiryWallMs(store, clock);
     if (nowWallMs === undefined) return IDLE;

@@ -28,7 +28,7 @@ export type Settlement =
 
 const votersIn = ({ members }: RaftStatus): readonly RaftMember[] => members.filter(({ isVoter }) => isVoter);
 
-const runsAs = (status: RaftStatus | undefined, member: RaftMember): boolean =>
+export const runsAs = (status: RaftStatus | undefined, member: RaftMember): boolean =>
   status?.raftId === member.raftId && status.address === member.address;
 
 const isServing = ({ report }: StoreCopy): boolean =>

@@ -215,6 +215,15 @@ export class RqliteClient implements StorePort {
     await this.#fetch('DELETE', '/remove', deadlineMs, { id: raftId });
   }
 
+  /**
+   * Has the leader hand over to a member. rqlited has this request from 8.40.0 on, and heeds the member from 8.41.0 on.
+   * @returns False if rqlited does not know the request, or does not permit it.
+   * @throws STORE_UNAVAILABLE, STORE_NO_LEADER
+   */
+  async stepDown(raftId: string, deadlineMs: number): Promise<boolean> {
+    return (await this.#send('/leader?wait=true', deadlineMs, { id: raftId }, [401, 404])) !== null;
+  }
+
   async #run(path: string, statements: readonly Statement[], deadlineMs: number): Promise<readonly Fields[]> {
     const verbatimPath = `${path}&${VERBATIM}`;
     const sent = statements.map(protectText);
@@ -302,21 +311,28 @@ export class RqliteClient implements StorePort {
     return answer.body;
   }
 
-  async #send(path: string, deadlineMs: number, statements?: readonly Statement[]): Promise<unknown> {
+  /** @param ignored The statuses that give null instead of an error. */
+  async #send(
+    path: string,
+    deadlineMs: number,
+    sent?: object,
+    ignored: readonly number[] = [],
+  ): Promise<unknown> {
     const { host, port, clock } = this.#options;
     const text = await this.#request(deadlineMs, async ({ https }) => {
       const { status, body } = await requestHttp(clock, {
         host,
         port,
         path,
-        method: statements === undefined ? 'GET' : 'POST',
+        method: sent === undefined ? 'GET' : 'POST',
         headers: { 'content-type': 'application/json' },
-        body: statements && JSON.stringify(statements),
+        body: sent && JSON.stringify(sent),
         deadlineMs,
         ...https,
       });
       const data = body.toString();
       if (status === 200) return data;
+      if (ignored.includes(status)) return 'null';
       // The same shape as the package's errors.
       throw Object.assign(new Error(`status ${String(status)}`), { response: { status, data } });
     });

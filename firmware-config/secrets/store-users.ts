@@ -16,7 +16,8 @@ const PERMISSIONS: Readonly<Record<StoreUser | typeof JOIN_USER, readonly string
   admin: ['query', 'execute', 'backup'],
   recorder: ['query', 'execute'],
   // The node service merges an outdated replica after a promotion. In the single layout, it gives up its vote at failback.
-  node: ['status', 'ready', 'query', 'execute', 'remove'],
+  // On a DR node, it has the leader step down.
+  node: ['status', 'ready', 'query', 'execute', 'remove', 'leader-ops'],
   operator: ['query', 'backup', 'status', 'ready'],
   [JOIN_USER]: ['join', 'join-read-only'],
 };

@@ -1,6 +1,6 @@
 /**
- * Fills the patient index with a bulk load in the panel, then measures the rate of the HL7 feed, and
- * call setup while the HIS is hung.
+ * Starts with the DR node as the leader of the store, and waits until it gives way. Fills the patient index with a bulk load
+ * in the panel, then measures the rate of the HL7 feed, and call setup while the HIS is hung.
  */
 import { writeFile } from 'node:fs/promises';
 import { DEMO_ROLES } from '#appliance/business/base/model/roles.js';
@@ -16,7 +16,13 @@ import { largeHospital } from '#test/support/box/large-hospital.js';
 import { readRssMiB } from '#test/support/box/node-usage.js';
 import { ensureLeader, ensureSiteLeader } from '#test/support/box/store-leader.js';
 import { queryStore } from '#test/support/box/store-query.js';
-import { clock, RELAXED_TIMERS, SERVICE_ADDRESSES, SITE_NODES } from '#test/support/box/test-box.js';
+import {
+  clock,
+  findLeader,
+  RELAXED_TIMERS,
+  SERVICE_ADDRESSES,
+  SITE_NODES,
+} from '#test/support/box/test-box.js';
 import { startBulkLoad } from '#test/support/browser/bulk-load-form.js';
 import { PanelBrowser } from '#test/support/browser/panel-browser.js';
 import { adtMessages, batchOf } from '#test/support/his/batch-file.js';
@@ -26,6 +32,10 @@ import type { BenchContext } from './frame.js';
 
 export const name = 'his';
 export const metrics: Metrics = {
+  leaderHomeMs: {
+    unit: 'ms',
+    help: 'time from the election of the DR node as the leader of the store until a primary node leads',
+  },
   hl7PerSecond: {
     unit: 'messages/s',
     help: 'new patients sent one after the other on one connection, until the last is in a full index',
@@ -61,6 +71,7 @@ const CONNECTIONS = 30;
 const SERIAL_BATCH = 500;
 const DR_LEADER_BATCH = 150;
 const INDEXED_MS_MAX = 60_000;
+const LEADER_HOME_MS_MAX = 300_000;
 const MEMORY_INTERVAL_MS = 5000;
 const SEATS = 30;
 const CALLS_PER_SECOND = 5;
@@ -173,6 +184,17 @@ async function measureFeed(context: BenchContext, site: Site): Promise<void> {
   await measureBatch(context, site, 'hl7UpdatesPerSecond', { from: 0, count: SERIAL_BATCH });
 }
 
+async function measureLeaderReturn(context: BenchContext, { box }: Site): Promise<void> {
+  // If the DR node has led since the start, part of its minute has passed already.
+  await ensureSiteLeader(box);
+  await ensureLeader(box, ['d']);
+  const startMs = clock.monotonicMs();
+  const isHome = async () => ((await findLeader(box))?.id ?? 'd') !== 'd';
+  await waitFor('a primary node leads', isHome, { deadlineMs: LEADER_HOME_MS_MAX, intervalMs: 500 });
+  context.add('leaderHomeMs', clock.monotonicMs() - startMs);
+}
+
+/** The batch ends long before the DR node gives way. */
 async function measureDrLeader(context: BenchContext, site: Site): Promise<void> {
   const { patients, batches } = context.quick ? QUICK : FULL;
   await ensureLeader(site.box, ['d']);
@@ -212,7 +234,7 @@ export async function run(context: BenchContext): Promise<void> {
   const use = async (box: Box, phones: UaFarm, trunk: UaFarm): Promise<void> => {
     const site = { box, phones, trunk, his: new LabHis(box, clock) };
     try {
-      await ensureSiteLeader(box);
+      await measureLeaderReturn(context, site);
       await site.his.start();
       await measureBulkLoad(context, site);
       await measureFeed(context, site);

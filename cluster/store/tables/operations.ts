@@ -7,6 +7,9 @@ import { defineTables } from '../table-rules.js';
 /** The index `operations_started` has this expression. */
 export const OPERATION_START = "iif(json_valid(record), record ->> 'startedWallMs', NULL)";
 
+/** Returns a row while any operation is under way. */
+export const RUNNING_OPERATION = "SELECT 1 FROM operations WHERE state IN ('running', 'undoing') LIMIT 1";
+
 export const OPERATIONS_TABLES = defineTables({
   baseline: [
     `CREATE TABLE operations (

@@ -567,6 +567,12 @@ export const SECTIONS: readonly Section[] = [
       },
       {
         source: 'his',
+        metric: 'leaderHomeMs',
+        what: "Time until the store's leader has returned from the DR node",
+        atMost: { max: 90_000 },
+      },
+      {
+        source: 'his',
         metric: 'bulkPatientsPerSecond',
         what: 'Patients a second in a bulk load',
         atLeast: { median: 1000 },

@@ -213,6 +213,23 @@ spec('rqlite client', { deadlineMs: 30_000 }, (it) => {
     }
   });
 
+  it('asks for a step-down as rqlited 8.41 expects it, and tells a refusal from a failure', async (t) => {
+    const requests: unknown[] = [];
+    const answering = (status: number) =>
+      startServer(t, (request, response) => {
+        const { method, url, headers } = request;
+        void json(request).then((body) => {
+          // rqlited ignores a body without a length.
+          requests.push([method, url, headers['content-type'], headers['content-length'], body]);
+          response.writeHead(status).end();
+        });
+      });
+    assert.is(await (await answering(200)).stepDown('a.0.1f', 2000), true);
+    assert.equal(requests, [['POST', '/leader?wait=true', 'application/json', '15', { id: 'a.0.1f' }]]);
+    for (const status of [401, 404]) assert.is(await (await answering(status)).stepDown('a', 2000), false);
+    await assertRejects((await answering(500)).stepDown('a', 2000), /status 500/);
+  });
+
   it('treats a malformed response as an operational error', async (t) => {
     for (const text of ['', 'null', '[]', '{"results":7}', '{"store":{"raft":[]}}', '<html>']) {
       const server = await startServer(t, (_request, response) => {
