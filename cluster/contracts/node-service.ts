@@ -79,7 +79,7 @@ export interface StoreTakeOver {
 }
 
 /**
- * What rqlited's launcher found in the snapshots at its last start (docs/adr/0159).
+ * What rqlited's launcher found in the snapshots at its last start (docs/adr/0161).
  * - membersUnknown: the data is whole, but only an operator can say that the node is the sole voter.
  */
 export type SnapshotReport =

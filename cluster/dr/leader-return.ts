@@ -1,6 +1,6 @@
 /**
  * Moves the store's leadership from a DR node on standby to the primary site. Under a leader at the DR site, every write
- * crosses the WAN twice, and Raft has no priorities that would keep it from winning an election (docs/adr/0158).
+ * crosses the WAN twice, and Raft has no priorities that would keep it from winning an election (docs/adr/0160).
  */
 import type { Clock } from '../base/clock.js';
 import { HOUR_MS, MINUTE_MS } from '../base/durations.js';

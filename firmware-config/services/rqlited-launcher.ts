@@ -128,7 +128,7 @@ const NO_NEEDLESS_JOIN = [
 ].join('; ');
 
 /**
- * A stop in the middle of a snapshot can leave files that rqlited cannot start with (docs/adr/0159). The repair runs unless there is
+ * A stop in the middle of a snapshot can leave files that rqlited cannot start with (docs/adr/0161). The repair runs unless there is
  * just one finished snapshot, and nothing is kept of an earlier repair. V8 must not compile, because the unit forbids executable memory.
  */
 const REPAIR_SNAPSHOTS = [

@@ -21,7 +21,7 @@ async function awaitLeader({ terminal, clock }: Dialog, hasLeader: () => Promise
   terminal.print('The store works.');
 }
 
-/** rqlited's launcher repairs a snapshot by itself, unless that needs an operator's word on the voters (docs/adr/0159). */
+/** rqlited's launcher repairs a snapshot by itself, unless that needs an operator's word on the voters (docs/adr/0161). */
 async function repairSnapshot(dialog: Dialog, store: LocalStore): Promise<void> {
   const { site, own, hasLeader, hasLeaderElsewhere, inEpochFolder, findSnapshotReport } = store;
   if (await hasLeader()) throw refusal('The store needs no repair.');

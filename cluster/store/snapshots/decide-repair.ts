@@ -1,5 +1,5 @@
 /**
- * Decides how to repair the snapshots of an rqlited that was stopped while it took one (docs/adr/0159). Pure.
+ * Decides how to repair the snapshots of an rqlited that was stopped while it took one (docs/adr/0161). Pure.
  *
  * rqlited 8 takes a snapshot in these steps, and cannot start after an interruption of step 3 or 4:
  *

@@ -1,5 +1,5 @@
 /**
- * rqlited's launcher runs this before a start if the snapshots need a look (docs/adr/0159). It prints the line that
+ * rqlited's launcher runs this before a start if the snapshots need a look (docs/adr/0161). It prints the line that
  * cluster/dr/member-files.ts reads.
  *
  *     node dist/cluster/store/snapshots/repair-main.js RAFT_DIRECTORY KEPT_FOLDER RAFT_ID RAFT_ADDRESS [CONFIRMED_SNAPSHOT]

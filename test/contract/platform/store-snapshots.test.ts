@@ -1,5 +1,5 @@
 /**
- * Each state that rqlited leaves if it is stopped during a snapshot, built from the files of a real one (docs/adr/0159).
+ * Each state that rqlited leaves if it is stopped during a snapshot, built from the files of a real one (docs/adr/0161).
  * test/faults/platform/store-power-cut.test.ts reaches them with real kills.
  */
 import { existsSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** A DR node gives up the leadership of three real rqlited (docs/adr/0158). */
+/** A DR node gives up the leadership of three real rqlited (docs/adr/0160). */
 import { RealClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { LeaderReturn } from '#cluster/dr/leader-return.js';

@@ -1,4 +1,4 @@
-/** Kills a sole voter in the middle of its snapshots, and cuts the power of its disk (docs/adr/0159). */
+/** Kills a sole voter in the middle of its snapshots, and cuts the power of its disk (docs/adr/0161). */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, statSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';

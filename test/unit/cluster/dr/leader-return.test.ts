@@ -1,4 +1,4 @@
-/** When a DR node gives up the leadership of the store (docs/adr/0158). */
+/** When a DR node gives up the leadership of the store (docs/adr/0160). */
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import type { EpochReport } from '#cluster/contracts/node-service.js';

@@ -1,4 +1,4 @@
-/** Which repair of a snapshot loses no acknowledged write and no member (docs/adr/0159). */
+/** Which repair of a snapshot loses no acknowledged write and no member (docs/adr/0161). */
 import { decideSnapshotRepair, type Snapshot } from '#cluster/store/snapshots/decide-repair.js';
 import type { RaftServer } from '#cluster/store/snapshots/raft-log.js';
 import { cases } from '#test/support/cases.js';
