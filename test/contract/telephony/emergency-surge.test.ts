@@ -51,4 +51,12 @@ spec('emergency calls in a surge', { deadlineMs: 120_000 }, (it) => {
       assert.ok(Math.abs(share - within10s) <= toleranceOf(within10s), `${(share * 100).toFixed(1)} %`);
     });
   }
+
+  it('rings for 95 % within 10 s when one call in ten is an emergency', async (t) => {
+    const rules = { ...HOSPITAL, nodes: ['a', 'b'], erlang: 67.5, reserve: 1, emergencyShare: 0.1 } as const;
+    const waitsMs = (await new SurgeModel(rules, seededRng(t.seed)).run(2000)).slice(UNCOUNTED);
+    const share = waitsMs.filter((ms) => ms <= 10_000).length / waitsMs.length;
+    process.stdout.write(`  ${(share * 100).toFixed(1)} % `);
+    assert.ok(share >= 0.95, `${(share * 100).toFixed(1)} %`);
+  });
 });

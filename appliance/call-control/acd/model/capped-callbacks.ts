@@ -2,8 +2,8 @@
  * Offers seats to the emergency callbacks that anyone can cause, by hanging up before the answer or by writing in a chat
  * (ADR 91). Each rings one seat at a time.
  *
- * - They hold at most half of the emergency seats that are at work, and never the last free one. A site's only
- *   emergency seat may be used.
+ * - They hold at most half of the emergency seats that are at work, and never the last free one, or the last two
+ *   during a wave of emergencies. A site's only emergency seat may be used.
  * - After a minute, or if no emergency seat is at work, they may also hold half of the other agents.
  * - None starts to ring while an emergency caller who is on the line needs a seat.
  *
@@ -61,7 +61,7 @@ function poolsOf(draft: DispatchDraft): readonly [Pool, Pool] {
       ? reachable.filter(({ state }) => state === 'notReady')
       : atWork.filter(({ takesEmergencies }) => !takesEmergencies);
   return [
-    { seats, max: halfOf(seats), keptFree: seats.length > 1 ? 1 : 0 },
+    { seats, max: halfOf(seats), keptFree: seats.length > 1 ? 1 + draft.countExtraReserve() : 0 },
     { seats: others, max: halfOf(others), keptFree: 0 },
   ];
 }

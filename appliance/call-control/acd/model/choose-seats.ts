@@ -3,7 +3,7 @@
  */
 import type { DispatchStrategy } from './dispatch-settings.js';
 import { isAnswering, type QueueEntry } from './queue-entry.js';
-import { isFree, type Seat } from './seat.js';
+import { isAtWork, isFree, type Seat } from './seat.js';
 
 /** Whether the seat has all required skills. Not applied to emergencies. */
 function isSkilled(seat: Seat, entry: QueueEntry): boolean {
@@ -30,6 +30,21 @@ export interface Choice {
   /** How many emergency-capable seats may ring for ordinary calls. */
   readonly spare: number;
   readonly nowWallMs: number;
+}
+
+/** A smaller team cannot spare a second seat. */
+const EXTRA_RESERVE_SEATS_MIN = 10;
+const EXTRA_RESERVE_EMERGENCIES_MIN = 3;
+
+/**
+ * Reserves one more seat during a wave of emergencies (ADR 163). An emergency waits if it arrives before the seat that the last
+ * one took has been replaced, and the chance of that is about the share of the seats that are in emergencies.
+ */
+export function countExtraReserve(seats: readonly Seat[]): number {
+  const inEmergency = seats.filter(({ isInEmergency }) => isInEmergency === true).length;
+  if (inEmergency < EXTRA_RESERVE_EMERGENCIES_MIN) return 0;
+  const team = seats.filter((seat) => seat.takesEmergencies && seat.isReachable && isAtWork(seat.state));
+  return Number(team.length >= EXTRA_RESERVE_SEATS_MIN);
 }
 
 /** Counts the free emergency seats beyond the reserve. */

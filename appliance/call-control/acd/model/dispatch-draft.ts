@@ -1,5 +1,5 @@
 /** A mutable working copy of the ACD state, plus the effects collected while one event is processed. */
-import { countSpare } from './choose-seats.js';
+import { countExtraReserve, countSpare } from './choose-seats.js';
 import type { DepartmentSettings, DispatchSettings } from './dispatch-settings.js';
 import type {
   PartnerSeatOffer,
@@ -14,7 +14,7 @@ import type {
 import { isCapped, isDue, rankOf, type Offer, type QueueEntry } from './queue-entry.js';
 import { inOrder } from './queue-order.js';
 import { RecordDraft } from './record-draft.js';
-import { canRing, type Seat } from './seat.js';
+import { canRing, type Seat, type SeatMarks } from './seat.js';
 
 const DIALLING_MS_MAX = 15_000;
 
@@ -99,7 +99,11 @@ export class DispatchDraft {
   countSpare(): number {
     const isCallbackDue = (entry: QueueEntry): boolean => isCapped(entry) && isDue(entry, this.nowWallMs);
     const reserve = this.settings.reserve || Number(this.entries.values().some(isCallbackDue));
-    return countSpare(this.reachableNonRingingSeats(), reserve);
+    return countSpare(this.reachableNonRingingSeats(), reserve + this.countExtraReserve());
+  }
+
+  countExtraReserve(): number {
+    return this.settings.reserve === 0 ? 0 : countExtraReserve(this.seats.values());
   }
 
   /** Cached until something changes, because hundreds of ringing calls query it in turn. */
@@ -168,21 +172,19 @@ export class DispatchDraft {
   }
 
   /** Records the outcome of ringing a seat for a local caller and reports it to the node that dispatches the seat. */
-  noteOutcome(seatId: string, outcome: SeatOutcome, isCallingBack = false): void {
+  noteOutcome(seatId: string, outcome: SeatOutcome, marks: SeatMarks = {}): void {
     const seat = this.seats.get(seatId);
     if (seat === undefined) return;
-    if (seat.dispatchNode !== this.node)
-      this.effects.push({ kind: 'rang', seatId, outcome, ...(isCallingBack && { isCallingBack }) });
-    this.applyOutcome(seat, outcome, isCallingBack);
+    if (seat.dispatchNode !== this.node) this.effects.push({ kind: 'rang', seatId, outcome, ...marks });
+    this.applyOutcome(seat, outcome, marks);
   }
 
-  applyOutcome(seat: Seat, outcome: SeatOutcome, isCallingBack = false): void {
+  applyOutcome(seat: Seat, outcome: SeatOutcome, marks: SeatMarks): void {
     const { seatId } = seat;
     // No agent state follows the calls of an unattended phone, so nothing would ever end `talking`.
     if (seat.state === 'loggedOut') return;
-    if (isCallingBack) this.setSeat(seatId, { isCallingBack });
     if (outcome === 'answered')
-      this.setSeat(seatId, { state: 'talking', unanswered: 0, callsTaken: seat.callsTaken + 1 });
+      this.setSeat(seatId, { ...marks, state: 'talking', unanswered: 0, callsTaken: seat.callsTaken + 1 });
     else if (outcome === 'refused') this.setSeat(seatId, { unanswered: 0, idleSinceWallMs: this.nowWallMs });
     else if (outcome === 'noAnswer' || !this.#isStillDialling(seat)) this.#recordMiss(seat);
   }

@@ -23,7 +23,7 @@ export interface DispatchSettings {
   /**
    * Number of seats that ordinary calls leave free for emergencies. One is enough, because the next seat to become free
    * anywhere refills the reserve (99.6 % of emergencies answered within 10 s under a threefold surge, against 77 %
-   * without a reserve).
+   * without a reserve). A wave of emergencies adds one (`countExtraReserve`).
    */
   readonly reserve: number;
   readonly emergencyRingAllAfterMs: number;

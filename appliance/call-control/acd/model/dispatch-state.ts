@@ -35,8 +35,8 @@ import { withHandlingTime } from './estimate-wait.js';
 import { isAnotherFree, offerCalls } from './offer-calls.js';
 import { applyPartner, expirePartnerOffers, type PartnerEvent } from './partner-events.js';
 import { announcePosition, escalateEmergency, applyDeadlines } from './queue-deadlines.js';
-import { isCapped, openEntry, type QueueEntry } from './queue-entry.js';
-import type { Seat, SeatUpdate } from './seat.js';
+import { isCapped, isLiveEmergency, openEntry, type QueueEntry } from './queue-entry.js';
+import { marksOf, type Seat, type SeatUpdate } from './seat.js';
 
 const EXTERNAL_RETRY_MS = 5000;
 /**
@@ -221,7 +221,14 @@ function accept(draft: DispatchDraft, entry: QueueEntry, offerId: string, seatId
   const { callId } = entry;
   draft.withdrawAll(draft.withoutSeat(entry, seatId), 'answeredElsewhere');
   draft.entries.delete(callId);
-  draft.noteOutcome(seatId, 'answered', isCapped(entry));
+  draft.noteOutcome(
+    seatId,
+    'answered',
+    marksOf({
+      isCallingBack: isCapped(entry) || undefined,
+      isInEmergency: isLiveEmergency(entry) || undefined,
+    }),
+  );
   draft.effects.push({ kind: 'connect', callId, seatId, offerId });
 }
 
@@ -261,9 +268,9 @@ function skipUnresponsiveSeat(draft: DispatchDraft, entry: QueueEntry, seatId: s
 
 function changeSeat(draft: DispatchDraft, update: SeatUpdate): void {
   const before = draft.seats.get(update.seatId);
-  const isCallingBack = before?.isCallingBack === true && ['talking', 'wrapUp'].includes(update.state);
+  const marks = ['talking', 'wrapUp'].includes(update.state) ? marksOf(before ?? {}) : {};
   const counts = countsAfter(before, update.state === 'ready', draft.nowWallMs);
-  const seat = { ...update, ...counts, ...(isCallingBack && { isCallingBack }) };
+  const seat = { ...update, ...counts, ...marks };
   // Skip an unchanged seat, which would otherwise be published to the partner again.
   if (JSON.stringify(seat) !== JSON.stringify(before)) draft.seats.set(update.seatId, seat);
   draft.withdrawIfUnavailable(seat);

@@ -2,7 +2,7 @@
 import type { HandlingTimes } from './estimate-wait.js';
 import type { DispatchSettings } from './dispatch-settings.js';
 import type { EmergencyMark, NewEntry, QueueEntry } from './queue-entry.js';
-import type { Seat, SeatUpdate } from './seat.js';
+import type { Seat, SeatMarks, SeatUpdate } from './seat.js';
 
 export interface DispatchState {
   /** The node that owns this state. */
@@ -41,11 +41,9 @@ export interface PartnerSeatOffer {
 /** The outcome of ringing a seat, reported to the node that dispatches it. */
 export type SeatOutcome = 'answered' | 'refused' | 'unrung' | 'noAnswer';
 
-export interface RingReport {
+export interface RingReport extends SeatMarks {
   readonly seatId: string;
   readonly outcome: SeatOutcome;
-  /** The seat has answered for a capped callback. */
-  readonly isCallingBack?: true;
 }
 
 export type LeaveReason =

@@ -13,7 +13,7 @@
 import type { DispatchDraft } from './dispatch-draft.js';
 import type { DispatchEvent } from './dispatch-types.js';
 import type { QueueEntry } from './queue-entry.js';
-import type { Seat } from './seat.js';
+import { marksOf, type Seat } from './seat.js';
 
 export type PartnerEvent = Extract<DispatchEvent, { readonly kind: `partner${string}` }>;
 
@@ -40,7 +40,7 @@ export function applyPartner(draft: DispatchDraft, event: PartnerEvent): void {
       break;
     case 'partnerRang': {
       const seat = draft.seats.get(event.seatId);
-      if (seat?.dispatchNode === draft.node) draft.applyOutcome(seat, event.outcome, event.isCallingBack);
+      if (seat?.dispatchNode === draft.node) draft.applyOutcome(seat, event.outcome, marksOf(event));
       break;
     }
     case 'partnerHandled':

@@ -10,7 +10,15 @@ export type SeatState =
   | 'talking'
   | 'wrapUp';
 
-export interface Seat {
+/** What a seat has answered. It keeps the mark until the end of its wrap-up. */
+export interface SeatMarks {
+  /** A capped callback (capped-callbacks.ts). */
+  readonly isCallingBack?: true | undefined;
+  /** An emergency caller who was on the line. */
+  readonly isInEmergency?: true | undefined;
+}
+
+export interface Seat extends SeatMarks {
   readonly seatId: string;
   readonly agentId: string | undefined;
   readonly state: SeatState;
@@ -32,12 +40,15 @@ export interface Seat {
   readonly callsTaken: number;
   /** Number of consecutive unanswered offers. */
   readonly unanswered: number;
-  /** The seat is dialling, talking or in wrap-up for a capped callback (capped-callbacks.ts). */
-  readonly isCallingBack?: true;
 }
 
 /** The seat fields that are reported to the ACD; it maintains the others itself. */
-export type SeatUpdate = Omit<Seat, 'idleSinceWallMs' | 'callsTaken' | 'unanswered' | 'isCallingBack'>;
+export type SeatUpdate = Omit<Seat, 'idleSinceWallMs' | 'callsTaken' | 'unanswered' | keyof SeatMarks>;
+
+/** Copies only the marks that are set. */
+export function marksOf({ isCallingBack, isInEmergency }: SeatMarks): SeatMarks {
+  return { ...(isCallingBack && { isCallingBack }), ...(isInEmergency && { isInEmergency }) };
+}
 
 /** Whether the seat takes its share of calls, which excludes an agent on a break. */
 export function isAtWork(state: SeatState): boolean {

@@ -1,4 +1,6 @@
 import type { Callback } from '#appliance/call-control/acd/model/queue-entry.js';
+import type { SeatUpdate } from '#appliance/call-control/acd/model/seat.js';
+import { cases } from '#test/support/cases.js';
 import { assert, spec } from '#test/support/spec.js';
 import { QueueBench, START_MS } from './queue-bench.js';
 
@@ -142,3 +144,45 @@ spec('ACD: the callback to an emergency that was cut off', (it) => {
     assert.is(bench.take(), '');
   });
 });
+
+interface Wave {
+  readonly team?: number;
+  readonly emergencies?: number;
+  readonly reserve?: number;
+  readonly next?: typeof ABANDONED;
+  /** What becomes of a seat that is in an emergency, and of one that is in an ordinary call. */
+  readonly first?: Partial<SeatUpdate>;
+  readonly last?: Partial<SeatUpdate>;
+}
+
+cases(
+  'ACD: the seats that are left free during a wave of emergencies',
+  ({ team = 10, emergencies = 3, reserve = 1, next, first, last }: Wave) => {
+    const bench = new QueueBench({ reserve });
+    for (let index = 0; index < team - 3; index += 1) {
+      const seatId = `s${String(index)}`;
+      bench.seat(seatId, { state: index < emergencies ? 'ready' : 'talking' });
+      if (index >= emergencies) continue;
+      bench.arrive(`e${String(index)}`, LIVE);
+      bench.accept(seatId);
+    }
+    bench.seat('s0', { state: 'talking', ...first });
+    bench.seat('s5', { state: 'talking', ...last });
+    for (const id of ['f1', 'f2', 'f3']) bench.seat(id);
+    for (const id of ['c1', 'c2', 'c3']) bench.arrive(id, next);
+    return 3 - bench.rings.size;
+  },
+  [
+    ['are two while three of ten seats are in emergencies', {}, 2],
+    ['are not taken by callbacks', { next: ABANDONED }, 2],
+    ['are one with two emergencies', { emergencies: 2 }, 1],
+    ['are two until the end of wrap-up', { first: { state: 'wrapUp' } }, 2],
+    ['are one after that', { team: 11, first: { state: 'notReady' } }, 1],
+    ['are one in a team of nine', { team: 9 }, 1],
+    ['are one if the tenth agent is on a break', { last: { state: 'notReady' } }, 1],
+    ['are one if the tenth phone is offline', { last: { isReachable: false } }, 1],
+    ['are one if the tenth seat takes no emergencies', { last: { takesEmergencies: false } }, 1],
+    ['are one more than a larger reserve', { reserve: 2 }, 3],
+    ['are none if the hospital wants no reserve', { reserve: 0 }, 0],
+  ],
+);

@@ -126,8 +126,10 @@ function check({ bench, arrived, ended }: Day): void {
     );
   }
   const spare = free.filter(({ takesEmergencies }) => takesEmergencies);
+  const isWave = Object.values(seats).filter(({ isInEmergency }) => isInEmergency === true).length >= 3;
+  const reserve = rules.reserve + Number(isWave && rules.reserve > 0);
   for (const seat of free) {
-    if (seat.takesEmergencies && spare.length <= rules.reserve) continue;
+    if (seat.takesEmergencies && spare.length <= reserve) continue;
     const idle = Object.values(entries).find((entry) => couldTake(entry, seat.seatId, bench));
     assert.is(idle?.callId, undefined, `${seat.seatId} is idle`);
   }
