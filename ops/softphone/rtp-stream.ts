@@ -281,7 +281,8 @@ export class RtpStream {
 
   #isDue(): boolean {
     const { rtpEvery } = this.#options;
-    return rtpEvery > 0 && this.#ticks % rtpEvery === 0;
+    // Like a phone that suppresses silence, it always sends speech.
+    return this.#speech.length >= SAMPLES || (rtpEvery > 0 && this.#ticks % rtpEvery === 0);
   }
 
   #sendTone(remote: RtpRemote): void {

@@ -13,7 +13,7 @@ import { seededRng } from '#cluster/base/rng.js';
 import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import type { UaEvent } from '#ops/softphone/ua-commands.js';
 import { openCarriers, staffSeat, withBenchBox } from '#test/support/box/bench-box.js';
-import { pressClose } from '#test/support/box/emergency-ends.js';
+import { greet, pressClose } from '#test/support/box/emergency-ends.js';
 import { largeHospital, largeSeats } from '#test/support/box/large-hospital.js';
 import { clock, SITE_NODES } from '#test/support/box/test-box.js';
 import { drawExponential, SurgeModel, type SurgeRules } from '#test/support/surge-model.js';
@@ -81,7 +81,7 @@ class Surge {
   readonly #calledMs = new Map<string, number>();
   /** Numbers of the one-ring calls that are still on the line. */
   readonly #oneRinging = new Set<string>();
-  /** Numbers of the emergency callers, and the IDs of their calls at the seats. Without audio, only `##` finishes those. */
+  /** Numbers of the emergency callers, and the IDs of their calls at the seats. Without the caller's audio, only `##` finishes those. */
   readonly #urgent = new Set<string>();
   #calls = 0;
   callbacks = 0;
@@ -158,6 +158,7 @@ class Surge {
       if (!this.#rangMs.has(event.caller)) this.#rangMs.set(event.caller, event.atMs);
     } else if (event.event === 'up') {
       const { call } = event;
+      if (this.#urgent.has(call)) greet(this.#phones, call).catch(() => undefined);
       clock.schedule(drawExponential(this.#rng, RULES.handlingMs / SCALE), () => {
         this.#finish(call).catch(() => undefined);
       });

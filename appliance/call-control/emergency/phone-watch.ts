@@ -19,7 +19,7 @@ import type { CallState, Leg } from '../calls/model/call-types.js';
 import { findTieNodeId } from '../calls/model/tie-trunk.js';
 import type { MediaPort, MediaStatistics } from '../ports/media-port.js';
 import type { SignallingPort } from '../ports/signalling-port.js';
-import { nextAudioCount, type AudioCount } from './model/audio-evidence.js';
+import { decideUnheardSeat, nextAudioCount, type AudioCount, type Packets } from './model/audio-evidence.js';
 import {
   EMERGENCY_LIMITS,
   nextLiveness,
@@ -122,7 +122,7 @@ export class PhoneWatch {
 
   /** Never rejects. */
   async #check(call: CallSession): Promise<void> {
-    const { media, signalling, isExpected, log } = this.#options;
+    const { media, signalling, isExpected, clock, log } = this.#options;
     const { callId, mediaCallId } = call.state;
     if (!needsChecks(call.state) || isExpected(callId)) return;
     const watched: WatchedCall = this.#calls.get(call) ?? {
@@ -145,9 +145,15 @@ export class PhoneWatch {
         if (this.#findEmergency(call) !== undefined) signalling.keepDialog(legId);
       }
       this.#countAudio(call, watched, statistics);
+      const isCounted = statistics !== watched.statistics && Object.keys(statistics).length > 0;
       watched.statistics = statistics;
       const emergency = this.#findEmergency(call);
       const isAtRisk = emergency !== undefined && !this.#hasLiveParticipant(call, watched);
+      const unheard = isAtRisk && isCounted ? decideUnheardSeat(call.state, clock.wallMs()) : undefined;
+      if (unheard !== undefined) {
+        log.warn({ call: callId }, 'the seat that has answered an emergency sends no audio; ringing others');
+        call.apply(unheard);
+      }
       const agentLegId = call.state.consultation?.legId;
       for (const leg of watchedLegsOf(call.state))
         this.#checkLeg(
@@ -166,9 +172,11 @@ export class PhoneWatch {
   #countAudio(call: CallSession, watched: WatchedCall, statistics: MediaStatistics): void {
     // Nobody has heard a packet that rtpengine has discarded.
     const relayed = (leg: MediaStatistics[string] | undefined) => leg && leg.packets - (leg.errors ?? 0);
-    const newPackets = ({ legId }: Leg): number =>
-      (relayed(statistics[legId]) ?? 0) - (relayed(watched.statistics[legId]) ?? Infinity);
-    const { count, event } = nextAudioCount(call.state, watched.audio, newPackets, this.#nowMs);
+    const packetsOf = ({ legId }: Leg): Packets => {
+      const total = relayed(statistics[legId]) ?? 0;
+      return { total, recent: total - (relayed(watched.statistics[legId]) ?? Infinity) };
+    };
+    const { count, event } = nextAudioCount(call.state, watched.audio, packetsOf, this.#nowMs);
     watched.audio = count;
     if (event !== undefined) call.apply(event);
   }

@@ -141,6 +141,68 @@ spec('the duty mobile', (it) => {
   });
 });
 
+spec('a seat that answers an emergency and sends no audio', (it) => {
+  async function answerMuted(colleagueNodeId: 'a' | 'b' | 'd' = 'b') {
+    const site = await new NightShift().start();
+    site.muted.add(AGENT);
+    const caller = site.callIn();
+    const agent = await site.pickUp(AGENT);
+    await site.logIn(colleagueNodeId, '8002');
+    return { site, caller, agent };
+  }
+
+  for (const nodeId of ['a', 'b', 'd'] as const)
+    it(`gets a colleague on node ${nodeId} rung within 10 s, who takes the caller`, async () => {
+      const { site, caller, agent } = await answerMuted(nodeId);
+      await assertInTime(site, () => site.rings('8002'));
+      const [ringing] = site.ringing('8002');
+      await site.clock.advance(5000);
+      assert.equal([agent.state, site.ringing('8002'), site.alert], ['up', [ringing], 'noAudio']);
+      await site.answer('8002');
+      await site.clock.advance(20_000);
+      assert.equal([caller.state, agent.state, site.ringing(), site.alert], ['up', 'over', [], undefined]);
+    });
+
+  it('gets the duty mobile rung if it has no colleague', async () => {
+    const site = await new NightShift().start();
+    site.muted.add(AGENT);
+    site.callIn();
+    await site.pickUp(AGENT);
+    await assertInTime(site, () => site.rings(DUTY_MOBILE));
+  });
+
+  it('keeps the call if the agent speaks before a colleague has answered, and may then mute', async () => {
+    const { site, agent } = await answerMuted();
+    await assertInTime(site, () => site.rings('8002'));
+    site.muted.clear();
+    await site.clock.advance(1100);
+    assert.equal([site.ringing(), site.control.calls.states[0]?.name], [[], 'talking']);
+    site.muted.add(AGENT);
+    assert.equal([await site.timeUntil(() => site.rings()), agent.state], [Infinity, 'up']);
+  });
+
+  it('has its colleague ring on after a takeover', async () => {
+    const { site } = await answerMuted();
+    await assertInTime(site, () => site.rings('8002'));
+    await site.kill('a');
+    await site.clock.advance(4000);
+    assert.is(await site.timeUntil(() => !site.rings('8002')), Infinity);
+  });
+
+  it('is not one that has spoken to a silent caller, and is muted after a hold', async () => {
+    const site = await new NightShift().start();
+    site.muted.add(PATIENT);
+    site.callIn();
+    const agent = await site.pickUp(AGENT);
+    await site.clock.advance(3000);
+    site.muted.add(AGENT);
+    await site.hold(agent);
+    await site.clock.advance(3000);
+    await site.hold(agent, false);
+    assert.is(await site.timeUntil(() => site.rings() || site.alert !== undefined), Infinity);
+  });
+});
+
 spec("an emergency that is transferred to a doctor's mailbox", (it) => {
   for (const number of [DOCTOR, '8009'])
     it(`rings the seats again, ${number === DOCTOR ? 'if dialled directly' : 'if a ward phone forwards it'}`, async () => {

@@ -2,6 +2,7 @@
 import { examplePin } from '#ops/tooling/lab/example-telephony.js';
 import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
 import { CallLab, isOver, rings, type Phone } from '#test/support/box/call-lab.js';
+import { greet } from '#test/support/box/emergency-ends.js';
 import { BARESIP_HZ, LabBaresip, type BaresipOptions } from '#test/support/box/lab-baresip.js';
 import { clock, DR_ADDRESSES, makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { EMERGENCY_NUMBER, MAIN_NUMBER, StorySite } from '#test/support/site/story.js';
@@ -180,6 +181,7 @@ spec('callers without a person', { deadlineMs: 60_000 }, (it, before) => {
         const { id } = await lab.until(lab.phones, extension, undefined, rings, `${extension} rings`);
         await lab.phones.command({ do: 'answer', call: id });
         await site.untilCall(`1380014${extension}`, 'is connected', ({ name }) => name === 'talking');
+        await greet(lab.phones, id);
         return { phone, callerLeg, agentLeg: id };
       };
       const [muted, suppressed] = [{ rtpEvery: 0 }, { rtpEvery: 400 }];

@@ -1,5 +1,7 @@
 import type { EmergencyList } from '#appliance/business/channels/emergencies/schemas.js';
-import { CARRIER_HZ, rings } from '#test/support/box/call-lab.js';
+import type { CallReport } from '#ops/softphone/ua-call.js';
+import { CARRIER_HZ, isOver, rings } from '#test/support/box/call-lab.js';
+import { greet } from '#test/support/box/emergency-ends.js';
 import { closeOpenEntry } from '#test/support/emergencies/open-entry.js';
 import { EMERGENCY_NUMBER, MAIN_NUMBER, story } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';
@@ -39,6 +41,34 @@ story("a colleague takes over an emergency call when the agent's phone loses pow
     // The clean-up after the story logs the agent out at this phone.
     await lab.plugIn(failing.extension);
   }
+});
+
+story(
+  'a colleague takes over an emergency call from a phone that answers and sends no audio',
+  async (site) => {
+    const { lab } = site;
+    await site.logInAgent('8001', 'a', { rtpEvery: 0, policy: { kind: 'answer', afterMs: 0 } });
+    const callerLeg = await site.dial(EMERGENCY_NUMBER, '13800130179');
+    await site.untilCall('13800130179', 'is connected', ({ name }) => name === 'talking');
+    const colleague = await site.logInAgent('8002', site.otherNode);
+
+    await lab.until(lab.phones, colleague.extension, undefined, rings, 'the colleague rings', 30_000);
+    await site.answer(colleague, callerLeg);
+  },
+);
+
+story('a muted agent who speaks while a colleague rings keeps the emergency call', async (site) => {
+  const { lab } = site;
+  const phone = await site.logInAgent('8001', 'a', { rtpEvery: 0, policy: { kind: 'answer', afterMs: 0 } });
+  await site.dial(EMERGENCY_NUMBER, '13800130180');
+  const isUp = ({ progress, isIncoming }: CallReport): boolean => isIncoming && progress === 'up';
+  const { id } = await lab.until(lab.phones, phone.extension, undefined, isUp, 'the phone answers');
+  const { extension } = await site.logInAgent('8002');
+  const ringing = await lab.until(lab.phones, extension, undefined, rings, 'the colleague rings', 30_000);
+
+  await greet(lab.phones, id);
+  await lab.until(lab.phones, extension, ringing.id, isOver, 'the colleague stops ringing');
+  await site.untilCall('13800130180', 'is connected', ({ name }) => name === 'talking');
 });
 
 story('a code at the phone stops the callback of an emergency after the caller has hung up', async (site) => {

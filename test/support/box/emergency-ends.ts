@@ -38,3 +38,8 @@ export async function pressClose(phones: UaFarm, call: string): Promise<void> {
   await phones.command(key);
   await phones.command(key);
 }
+
+/** Sends a second of audio from a phone that sends none otherwise. A seat that is never heard gets its colleagues rung. */
+export async function greet(phones: UaFarm, call: string): Promise<void> {
+  await phones.command({ do: 'say', call, audio: Buffer.alloc(8000, 0xff).toString('base64') });
+}

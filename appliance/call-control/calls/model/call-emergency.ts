@@ -38,9 +38,10 @@ export function phoneSilent(draft: CallDraft, event: EventOf<'phoneSilent'>): vo
 }
 
 export function phoneRecovered(draft: CallDraft, event: EventOf<'phoneRecovered'>): void {
-  const { name, silentLegId, queuePosition, caller, other } = draft.state;
-  if (name !== 'waiting' || silentLegId !== event.legId) {
-    draft.ignore(event, 'the phone is not silent, or a colleague has answered');
+  const { name, silentLegId, unheardLegId, queuePosition, caller, other } = draft.state;
+  // A response does not show that a person is at a phone which has never been heard.
+  if (name !== 'waiting' || silentLegId !== event.legId || unheardLegId === event.legId) {
+    draft.ignore(event, 'the phone is not silent or still unheard, or a colleague has answered');
     return;
   }
   // An escalation that the agent had started before the silence continues.
@@ -88,6 +89,8 @@ export function audioJudged(draft: CallDraft, { legId, isTwoWay, isUnheard }: Ev
   const sinceWallMs = supervision?.attendance === 'talking' ? supervision.sinceWallMs : draft.nowWallMs;
   if (isTwoWay && conversation?.legId !== legId) draft.change({ conversation: { legId, sinceWallMs } });
   draft.change({ unheardLegId: isUnheard ? legId : undefined });
+  if (!isUnheard && draft.state.silentLegId === legId)
+    phoneRecovered(draft, { kind: 'phoneRecovered', legId });
 }
 
 export function responseJudged(draft: CallDraft, { legId, isOverdue }: EventOf<'responseJudged'>): void {

@@ -59,7 +59,8 @@ export function nextSupervision(call: CallState, around: Surroundings, nowWallMs
   if (attendance !== 'alone' || call.name !== 'waiting') return { supervision, events: [] };
   if (call.queuePosition?.trigger === undefined)
     return { supervision, events: elapsedMs >= TRANSFER_RING_MS ? [{ kind: 'transferOverdue' }] : [] };
-  if (!isAdviceDue(call, supervision, around, nowWallMs)) return { supervision, events: [] };
+  if (!isAdviceDue(call, supervision, around, nowWallMs))
+    return { supervision: withAudioAlert(call, supervision), events: [] };
   const adviceDueWallMs = nowWallMs + (call.caller.isAnswered ? ADVICE_INTERVAL_MS : ANSWER_MS);
   return {
     supervision: { ...supervision, alert: 'unanswered', adviceDueWallMs },
@@ -68,7 +69,9 @@ export function nextSupervision(call: CallState, around: Surroundings, nowWallMs
 }
 
 function withAudioAlert(call: CallState, supervision: Supervision): Supervision {
-  const isUnheard = call.unheardLegId !== undefined && call.unheardLegId === findHelperLeg(call)?.legId;
+  if (supervision.alert === 'unanswered') return supervision;
+  const helperLegId = (findHelperLeg(call) ?? call.other)?.legId;
+  const isUnheard = call.unheardLegId !== undefined && call.unheardLegId === helperLegId;
   const alert = isUnheard ? 'noAudio' : undefined;
   return alert === supervision.alert ? supervision : { ...supervision, alert };
 }

@@ -258,6 +258,7 @@ spec("an agent's phone that falls silent", (it) => {
     it(`keeps ${kind} for as long as it responds to SIP, also across a takeover`, async () => {
       const { sites, clock, agent } = await connect(extension, dialled);
       await sites.logIn('b', '8002');
+      await clock.advance(1000);
       sites.muted.add(extension);
       await clock.advance(45_000);
       await sites.kill('a');

@@ -93,6 +93,17 @@ spec('a silent phone in an emergency (ADR 89)', (it) => {
     assertIgnored(silent, { ...RECOVERED, legId: 'c-0' });
   });
 
+  it('gets the call back only by speech if it has never been heard', () => {
+    const unheard = next({ ...TALKING, unheardLegId: 'c-1' }, SILENT).state;
+    const judged = (legId: string, isUnheard: boolean) =>
+      next(unheard, { kind: 'audioJudged', legId, isTwoWay: false, isUnheard }).state.name;
+    assertIgnored(unheard, RECOVERED);
+    assert.equal(
+      [judged('c-1', true), judged('c-9', false), judged('c-1', false)],
+      ['waiting', 'waiting', 'talking'],
+    );
+  });
+
   it('ends neither an earlier escalation nor a hold by recovering', () => {
     const recover = (call: CallState) => next(next(call, SILENT).state, RECOVERED);
     const { state, effects } = recover({ ...TALKING, ...ESCALATING });

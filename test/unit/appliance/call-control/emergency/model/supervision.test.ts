@@ -59,6 +59,17 @@ spec('the supervision of an emergency', (it) => {
     });
   });
 
+  it('alerts about an unheard seat while its colleagues ring, until it leaves or the caller is advised', () => {
+    const unheard = { ...REQUEUED, other: TALKING.other, unheardLegId: 'c-1', silentLegId: 'c-1' };
+    const alertOf = (change: Partial<CallState>) =>
+      nextSupervision({ ...unheard, ...change }, AROUND, SINCE_MS).supervision?.alert;
+    const advised = { ...ALONE, alert: 'unanswered', adviceDueWallMs: MUCH_LATER_MS } as const;
+    assert.equal(
+      [alertOf({}), alertOf({ other: undefined }), alertOf({ supervision: advised })],
+      ['noAudio', undefined, 'unanswered'],
+    );
+  });
+
   it('alerts once, 60 s after the start of a hold or a consultation, however old the call is', () => {
     for (const call of [HELD, CONSULTING]) {
       const held = { ...ALONE, attendance: 'held' } as const;
