@@ -21,6 +21,8 @@ export interface CommandTargets {
    * @returns The prompt, or undefined if the partner does not respond.
    */
   readonly atPartner: () => Promise<string | undefined>;
+  /** Asks the partner first, because this node might apply the command to a less important call of the seat. */
+  readonly isPartnerFirst?: boolean;
   readonly clock: Clock;
 }
 
@@ -29,7 +31,10 @@ export interface CommandTargets {
  * or `atPartner` does.
  * @returns The prompt to play to the agent.
  */
-export async function executeCommand({ here, atPartner, clock }: CommandTargets): Promise<string> {
+export async function executeCommand(targets: CommandTargets): Promise<string> {
+  const { here, atPartner, isPartnerFirst = false, clock } = targets;
+  const first = isPartnerFirst ? await atPartner() : undefined;
+  if (first !== undefined && !NOT_HERE.includes(first)) return first;
   const untilMs = clock.monotonicMs() + COMMAND_TIMEOUT_MS;
   for (;;) {
     const outcome = await here();

@@ -25,7 +25,10 @@ import type { SeatRegistry } from './seat-registry.js';
 export interface PhoneRequestsOptions {
   /** Finds a seat by the SIP user name of its phone. */
   readonly peers: { findSeat(user: string | undefined): TelephonySeat | undefined };
-  readonly seats: Pick<SeatRegistry, 'command' | 'findByExtension' | 'register' | 'setDialling'>;
+  readonly seats: Pick<
+    SeatRegistry,
+    'command' | 'findByExtension' | 'isFirstCallAtPartner' | 'register' | 'setDialling'
+  >;
   readonly isTlsRequired: () => boolean;
   readonly blf: Pick<BlfNotifier, 'statusOf'>;
   readonly triggers: Pick<Triggers, 'hotKey'>;
@@ -160,7 +163,10 @@ export class PhoneRequests {
    * @returns The name of the prompt that announces the result.
    */
   command(seatId: string, command: SeatCommand): Promise<string> {
+    // These codes name no call. They mean the patient's, not a consultation that the phone has dialled since.
+    const isForFirstCall = ['emergency', 'record', 'pauseRecording'].includes(command.kind);
     return executeCommand({
+      isPartnerFirst: isForFirstCall && this.#options.seats.isFirstCallAtPartner(seatId),
       here: () => this.executeLocally(seatId, command),
       atPartner: () => this.#options.partner.command(seatId, command),
       clock: this.#options.clock,

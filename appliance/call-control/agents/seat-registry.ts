@@ -454,9 +454,17 @@ export class SeatRegistry {
   }
 
   /** Whether the seat is in a call on either node. */
-  isBusy(seatId: string): boolean {
+  isBusy(seatId: string, leftCallId = ''): boolean {
     const entry = this.#seats.get(seatId);
-    return entry !== undefined && (entry.calls.size > 0 || entry.state.name === 'talking');
+    if (entry === undefined) return false;
+    // A partner that dispatches the seat may not have heard yet that it has left a call of this node.
+    return entry.calls.size > 0 || (entry.state.name === 'talking' && entry.state.callId !== leftCallId);
+  }
+
+  /** Whether the oldest of the calls that the seat is in is not on this node. */
+  isFirstCallAtPartner(seatId: string): boolean {
+    const callId = this.#seats.get(seatId)?.state.callId;
+    return callId !== undefined && !this.#options.isOurCall(callId);
   }
 
   callBegan(seatId: string, callId: string, isPartners = false): void {

@@ -51,6 +51,8 @@ export interface CallServices extends QueueServices, CallReporter {
   ownLeg(legId: string, call: CallSession): void;
   /** Reports a party that sends no media and cannot be reached. */
   partyLost(legId: string): void;
+  /** The department that gets a caller who has no other. */
+  mainDepartment(): string;
   /** Whether the partner accepts calls and has seats to ring. */
   hasPartnerForCalls(): boolean;
   /** Creates an ID for another rtpengine session of this call. */

@@ -108,6 +108,12 @@ export class CallSession {
     enqueue: ({ queuePosition }) => {
       this.#options.services.enqueue(this.#state.callId, queuePosition);
     },
+    sendToMainQueue: () => {
+      const departmentId = this.#options.services.mainDepartment();
+      const arrivedWallMs = this.#state.openedWallMs;
+      const queuePosition = { departmentId, priority: 0, skills: [], arrivedWallMs, trigger: undefined };
+      this.apply({ kind: 'queued', queuePosition });
+    },
     leaveQueue: ({ why }) => {
       this.#options.services.leaveQueue(this.#state.callId, why);
     },

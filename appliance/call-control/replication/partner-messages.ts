@@ -3,10 +3,9 @@
  * be duplicated. After `hello` the sender resends all its state, ending with `synced`. Unknown messages from a
  * different release are ignored.
  */
-import type { GivenLeg, LegMessage } from '../transfers/attended-transfer.js';
+import type { ConsultationRequest, GivenTarget, LegMessage } from '../transfers/attended-transfer.js';
 import type { PickupRequest, RingingCall } from '../transfers/call-pickup.js';
 import type { SeatCommand } from '../routing/model/feature-codes.js';
-import type { ReplacedDialog } from '../ports/signalling-port.js';
 import type { TestMessage } from '../diagnostics/model/test-protocol.js';
 import type { OwnLeg } from '../emergency/model/own-legs.js';
 import type { OwnCallNews } from '../emergency/own-calls.js';
@@ -34,9 +33,8 @@ export type PartnerMessage =
     }
   | { readonly kind: 'outcome'; readonly id: number; readonly outcome: string }
   /** Requests the consulted party of one of the receiver's dialogs for a call on the sender. */
-  | { readonly kind: 'requestLeg'; readonly id: number; readonly replaced: ReplacedDialog }
-  /** @property given The consulted leg; absent if there is none. */
-  | { readonly kind: 'givenLeg'; readonly id: number; readonly given?: GivenLeg }
+  | ({ readonly kind: 'requestLeg'; readonly id: number } & ConsultationRequest)
+  | ({ readonly kind: 'givenLeg'; readonly id: number } & GivenTarget)
   /** A seat has dialled the pickup code on the sender. */
   | { readonly kind: 'requestPickup'; readonly id: number; readonly request: PickupRequest }
   /** @property call Absent if no such call is ringing on the sender. */

@@ -4,10 +4,9 @@
  */
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import type { AttendedTransfers, GivenLeg } from '../transfers/attended-transfer.js';
+import type { AttendedTransfers, ConsultationRequest, GivenTarget } from '../transfers/attended-transfer.js';
 import type { CallPickup, PickupRequest, RingingCall } from '../transfers/call-pickup.js';
 import type { SeatCommand } from '../routing/model/feature-codes.js';
-import type { ReplacedDialog } from '../ports/signalling-port.js';
 import {
   isUrgent,
   readPartnerMessage,
@@ -171,11 +170,11 @@ export class Partner {
 
   /**
    * Requests the consulted party of one of the partner's dialogs.
-   * @returns The leg, or undefined if there is none or the partner does not respond.
+   * @returns An empty result if there is none or the partner does not respond.
    */
-  async requestLeg(replaced: ReplacedDialog): Promise<GivenLeg | undefined> {
-    const answer = await this.#request((id) => ({ kind: 'requestLeg', id, replaced }));
-    return answer?.kind === 'givenLeg' ? answer.given : undefined;
+  async requestLeg(request: ConsultationRequest): Promise<GivenTarget> {
+    const answer = await this.#request((id) => ({ kind: 'requestLeg', id, ...request }));
+    return answer?.kind === 'givenLeg' ? answer : {};
   }
 
   /** @returns The call that the partner found or joined; undefined if there is none or the partner does not respond. */
@@ -416,8 +415,7 @@ export class Partner {
       return { kind: 'outcome', id, outcome: await onCommand(question.seatId, question.command) };
     if (question.kind === 'requestPickup')
       return { kind: 'pickupResult', id, call: await onPickup(question.request) };
-    const given = await transfers.give(question.replaced);
-    return { kind: 'givenLeg', id, ...(given === undefined ? {} : { given }) };
+    return { kind: 'givenLeg', id, ...(await transfers.give(question)) };
   }
 
   #resolveRequest(id: number, answer: PartnerResponse | undefined): void {

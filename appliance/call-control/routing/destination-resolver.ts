@@ -53,7 +53,7 @@ export interface DestinationResolverOptions {
     findSeat(seatId: string): TelephonySeat | undefined;
     devicesOf(seatId: string): Route['devices'];
     agentOf(seatId: string): string | undefined;
-    isBusy(seatId: string): boolean;
+    isBusy(seatId: string, leftCallId?: string): boolean;
   };
   readonly addresses: ServiceAddresses;
   readonly credentialsOf: (trunkId: string) => Credentials | undefined;
@@ -120,7 +120,8 @@ export class DestinationResolver {
     const seat = seats.findSeat(seatId);
     const devices = seats.devicesOf(seatId);
     if (seat === undefined || devices.length === 0) return undefined;
-    if (isRecall(state) && (seats.agentOf(seatId) === undefined || seats.isBusy(seatId))) return undefined;
+    if (isRecall(state) && (seats.agentOf(seatId) === undefined || seats.isBusy(seatId, state.callId)))
+      return undefined;
     // An outside caller who has a queue to go to does not disturb a conversation.
     const hasFallback = state.fallback !== undefined && state.caller.party.kind === 'trunk';
     if (hasFallback && seats.isBusy(seatId)) return undefined;

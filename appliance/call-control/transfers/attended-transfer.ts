@@ -1,12 +1,15 @@
 /**
- * Attended transfers (RFC 5589 7.3): the consulted party joins the original call. A phone can call through either
+ * Attended transfers (RFC 5589 7.3 and 7.6): the consulted party, or the destination that is still ringing, goes to the
+ * original call. A phone can call through either
  * service address, so the consulted dialog may belong to the other address, on this node or on the partner. It is first
  * moved to the address of the call, so that all legs of a call fail over together.
  */
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import type { ConsultedLeg, Leg } from '../calls/model/call-types.js';
+import { findTransferTarget } from '../calls/model/call-draft.js';
+import type { ConsultedLeg, Leg, TransferDestination, TransferTarget } from '../calls/model/call-types.js';
 import type { ReplacedDialog, SignallingPort } from '../ports/signalling-port.js';
+import type { CallRegistry } from '../calls/call-registry.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 
@@ -31,17 +34,29 @@ export interface GivenLeg extends ConsultedLeg {
   readonly record: object;
 }
 
+/** Names the consultation of a REFER. */
+export interface ConsultationRequest {
+  readonly replaced: ReplacedDialog;
+  /** The seat that has sent the REFER. Release 1.3 omits it, and can only take a leg that has answered. */
+  readonly seatId?: string | undefined;
+}
+
+/** What a consultation has left when it was ended for a transfer; empty if there was none. */
+export interface GivenTarget {
+  readonly given?: GivenLeg;
+  /** The destination that had not answered yet. */
+  readonly to?: TransferDestination;
+}
+
 export interface AttendedTransfersOptions {
-  readonly signalling: Pick<
-    SignallingPort,
-    'end' | 'findReplaced' | 'giveLeg' | 'notifyReferral' | 'readLeg' | 'takeLeg'
-  >;
+  readonly signalling: Pick<SignallingPort, 'end' | 'findReplaced' | 'giveLeg' | 'readLeg' | 'takeLeg'>;
   readonly partner: {
     readonly isUp: boolean;
-    requestLeg(replaced: ReplacedDialog): Promise<GivenLeg | undefined>;
+    requestLeg(request: ConsultationRequest): Promise<GivenTarget>;
     send(message: LegMessage): void;
   };
   readonly seats: Pick<SeatRegistry, 'callBegan' | 'callEnded'>;
+  readonly calls: Pick<CallRegistry, 'find'>;
   readonly findCall: (legId: string) => CallSession | undefined;
   readonly ownLeg: (legId: string, call: CallSession) => void;
   readonly clock: Clock;
@@ -50,7 +65,7 @@ export interface AttendedTransfersOptions {
 
 interface Consultation {
   readonly call: CallSession;
-  readonly consulted: ConsultedLeg;
+  readonly target: TransferTarget;
 }
 
 interface PendingHandover {
@@ -85,46 +100,68 @@ export class AttendedTransfers {
   }
 
   /**
-   * Handles a REFER with Replaces.
+   * Ends the consultation that a REFER names, on either node, and joins its answered party to the call.
    * @param byLegId The leg that sent the REFER.
-   * @returns The SIP status code for the response.
+   * @param sendTo Called instead if no party has answered: with the destination that was ringing, or with nothing if the
+   *   consultation is gone.
    */
-  onReferral(call: CallSession, byLegId: string, replaced: ReplacedDialog): number {
-    const { partner } = this.#options;
-    const found = this.#findConsultation(replaced);
-    const canReplace = found === undefined ? partner.isUp : found.call !== call;
-    if (!canReplace || call.state.name !== 'talking') return 481;
-    if (found !== undefined && found.call.state.homeNodeId === call.state.homeNodeId) {
-      // Join before leaving the consultation, so that the transferred seat is never seen as free.
-      this.#join(call, byLegId, found.consulted);
-      found.call.apply({ kind: 'legGiven', legId: found.consulted.leg.legId });
-    } else void this.#fetchAndJoin(call, byLegId, replaced, found !== undefined);
-    return 202;
+  async complete(
+    call: CallSession,
+    byLegId: string,
+    request: ConsultationRequest,
+    sendTo: (to: TransferDestination | undefined) => void,
+  ): Promise<void> {
+    const { signalling, partner, log } = this.#options;
+    const { homeNodeId } = call.state;
+    try {
+      const local = this.#findConsultation(request);
+      if (local?.target.kind === 'consulted' && local.call.state.homeNodeId === homeNodeId) {
+        // Join before leaving the consultation, so that the transferred seat is never seen as free.
+        if (this.#join(call, byLegId, local.target))
+          local.call.apply({ kind: 'legGiven', legId: local.target.leg.legId });
+        return;
+      }
+      const { given, to } = await (local === undefined ? partner.requestLeg(request) : this.give(request));
+      if (given === undefined) {
+        sendTo(to);
+        return;
+      }
+      const { record, ...consulted } = given;
+      const { legId } = consulted.leg;
+      await signalling.takeLeg(legId, record, homeNodeId);
+      if (!this.#join(call, byLegId, consulted)) signalling.end(legId);
+      if (local === undefined) partner.send({ kind: 'legTaken', legId });
+      else this.#finishHandover(legId);
+    } catch (error) {
+      log.error(
+        { err: error, leg: byLegId },
+        'attended transfer failed: cannot move the consulted leg into the call',
+      );
+      call.apply({ kind: 'targetFound', byLegId, target: 503 });
+    }
   }
 
-  /**
-   * Ends a consultation and keeps the consulted party on the line for another call, on this node or the partner.
-   * @returns The consulted leg, or undefined if the dialog is not part of a consultation.
-   */
-  async give(replaced: ReplacedDialog): Promise<GivenLeg | undefined> {
+  /** Ends a consultation for another call, on this node or the partner. A party that has answered stays on the line. */
+  async give(request: ConsultationRequest): Promise<GivenTarget> {
     const { signalling, seats, clock, log } = this.#options;
-    const asked = this.#findConsultation(replaced);
-    if (asked === undefined) return undefined;
-    const record = await signalling.readLeg(asked.consulted.leg.legId);
-    // Check again: a concurrent request may have taken the leg, or a party may have hung up.
-    const found = this.#findConsultation(replaced);
-    if (found === undefined) return undefined;
-    const { call, consulted } = found;
-    const { leg } = consulted;
+    const found = this.#findConsultation(request);
+    if (found === undefined) return {};
+    const { call, target } = found;
+    if (target.kind === 'unanswered') {
+      call.apply({ kind: 'closeAsked', reason: 'transferred' });
+      return { to: target.to };
+    }
+    const { leg } = target;
     // Keep the seat busy between the two calls.
     if (leg.party.kind === 'seat') seats.callBegan(leg.party.seatId, leg.legId);
+    // This comes before any wait, because the phone's BYE for the consultation would hang up the consulted party too.
     call.apply({ kind: 'legGiven', legId: leg.legId });
     const timer = clock.schedule(HANDOVER_TIMEOUT_MS, () => {
       log.warn({ leg: leg.legId }, 'consulted leg was not taken over before the timeout; hanging up');
       if (this.#finishHandover(leg.legId)) signalling.end(leg.legId);
     });
     this.#pendingHandovers.set(leg.legId, { leg, timer });
-    return { ...consulted, record };
+    return { given: { ...target, record: await signalling.readLeg(leg.legId) } };
   }
 
   /**
@@ -218,41 +255,20 @@ export class AttendedTransfers {
     return true;
   }
 
-  #findConsultation(replaced: ReplacedDialog): Consultation | undefined {
-    const legId = this.#options.signalling.findReplaced(replaced);
-    const call = legId === undefined ? undefined : this.#options.findCall(legId);
-    if (call?.state.name !== 'talking') return undefined;
-    const { caller, other, isEmergency, departmentId } = call.state;
-    const leg = caller.legId === legId ? other : caller;
-    return leg === undefined ? undefined : { call, consulted: { leg, isEmergency, departmentId } };
-  }
-
-  async #fetchAndJoin(
-    call: CallSession,
-    byLegId: string,
-    replaced: ReplacedDialog,
-    isHere: boolean,
-  ): Promise<void> {
-    const { signalling, partner, log } = this.#options;
-    try {
-      const given = await (isHere ? this.give(replaced) : partner.requestLeg(replaced));
-      if (given === undefined) {
-        signalling.notifyReferral(byLegId, 481);
-        return;
-      }
-      const { record, ...consulted } = given;
-      const { legId } = consulted.leg;
-      await signalling.takeLeg(legId, record, call.state.homeNodeId);
-      if (!this.#join(call, byLegId, consulted)) signalling.end(legId);
-      if (isHere) this.#finishHandover(legId);
-      else partner.send({ kind: 'legTaken', legId });
-    } catch (error) {
-      log.error(
-        { err: error, leg: byLegId },
-        'attended transfer failed: cannot move the consulted leg into the call',
-      );
-      signalling.notifyReferral(byLegId, 503);
-    }
+  #findConsultation({ replaced, seatId }: ConsultationRequest): Consultation | undefined {
+    const { signalling, calls, findCall } = this.#options;
+    // An early dialog is known only by the Call-ID of its INVITE.
+    const legId =
+      signalling.findReplaced(replaced) ??
+      calls.find(({ sipCallId, caller }) => sipCallId === replaced.sipCallId && !caller.isAnswered)?.state
+        .caller.legId;
+    const call = legId === undefined ? undefined : findCall(legId);
+    if (call === undefined || call.state.name === 'ended') return undefined;
+    const agent = [call.state.caller, call.state.other].find((leg) => leg?.legId === legId);
+    if (agent?.party.kind !== 'seat') return undefined;
+    const isAllowed = seatId === undefined ? call.state.name === 'talking' : agent.party.seatId === seatId;
+    const target = isAllowed ? findTransferTarget(call.state, agent) : undefined;
+    return target && { call, target };
   }
 
   /**
@@ -261,7 +277,7 @@ export class AttendedTransfers {
    */
   #join(call: CallSession, byLegId: string, consulted: ConsultedLeg): boolean {
     const { legId } = consulted.leg;
-    call.apply({ kind: 'legTaken', byLegId, isReferred: true, ...consulted });
+    call.apply({ kind: 'targetFound', byLegId, target: { ...consulted, kind: 'consulted' } });
     if (call.state.joining?.leg.legId !== legId) return false;
     this.#options.ownLeg(legId, call);
     return true;

@@ -1,9 +1,8 @@
 /** Handles a phone's requests to send a call elsewhere: REFER (RFC 3515) and redirect responses (call forwarding). */
 import type { SeatRegistry } from '../agents/seat-registry.js';
-import type { CallRegistry } from '../calls/call-registry.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { LegFailed, LegRouter } from '../calls/leg-router.js';
-import type { CallState, Leg, Party } from '../calls/model/call-types.js';
+import type { CallState, Leg, Party, TransferDestination } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import type { Referral } from '../ports/signalling-port.js';
 import type { CallPlan, DialPlan } from '../routing/dial-plan.js';
@@ -12,12 +11,11 @@ import type { TrunkSelector } from '../trunks/trunk-selector.js';
 import type { AttendedTransfers } from './attended-transfer.js';
 
 export interface ReferHandlerOptions {
-  readonly calls: Pick<CallRegistry, 'find'>;
   readonly legs: Pick<LegRouter, 'findCall'>;
   readonly seats: Pick<SeatRegistry, 'findSeat'>;
   readonly dialPlan: Pick<DialPlan, 'planTransfer'>;
   readonly trunkSelector: TrunkSelector;
-  readonly transfers: Pick<AttendedTransfers, 'onReferral'>;
+  readonly transfers: Pick<AttendedTransfers, 'complete'>;
   /** The call limits of admission control. */
   readonly limits: {
     mayTransfer(state: CallState): boolean;
@@ -25,6 +23,15 @@ export interface ReferHandlerOptions {
   };
   /** Sends a call to a destination as if the caller had dialled it. */
   readonly applyPlan: (call: CallSession, plan: CallPlan) => void;
+}
+
+interface TransferRequest {
+  readonly call: CallSession;
+  /** The leg that has sent the REFER, and its seat. */
+  readonly legId: string;
+  readonly seatId: string;
+  /** The party that is transferred. */
+  readonly stays: Leg | undefined;
 }
 
 export class ReferHandler {
@@ -40,39 +47,62 @@ export class ReferHandler {
    * Handles a REFER.
    * @returns The response status: 202 or an error.
    */
-  onReferral(legId: string, { number, replaced }: Referral): number {
-    const { legs, seats, dialPlan, trunkSelector, transfers, limits } = this.#options;
-    const call = legs.findCall(legId);
+  onReferral(legId: string, referral: Referral): number {
+    const call = this.#options.legs.findCall(legId);
     if (call === undefined) return 481;
-    // Otherwise an external caller could place calls at the hospital's expense and with its caller ID.
     const { caller, other } = call.state;
     const by = [caller, other].find((leg) => leg?.legId === legId);
+    // Otherwise an external caller could place calls at the hospital's expense and with its caller ID.
     if (by?.party.kind !== 'seat') return 403;
+    const stays = by === caller ? other : caller;
+    const status = this.#transfer({ call, legId, seatId: by.party.seatId, stays }, referral);
+    if (status !== 202) call.apply({ kind: 'transferRefused', legId });
+    return status;
+  }
+
+  #transfer(request: TransferRequest, { number, replaced }: Referral): number {
+    const { transfers, limits } = this.#options;
+    const { call, legId, seatId } = request;
     if (!limits.mayTransfer(call.state)) return 486;
-    const asked = replaced === undefined ? undefined : this.#findRinging(replaced.sipCallId, by.party.seatId);
-    if (replaced !== undefined && asked === undefined) return transfers.onReferral(call, legId, replaced);
-    // Semi-attended transfer: the agent does not wait for an answer, so the transferred party rings the target instead.
-    asked?.apply({ kind: 'closeAsked', reason: 'transferred' });
-    const seat = seats.findSeat(by.party.seatId);
-    const plan = dialPlan.planTransfer(asked?.state.dialled ?? number, seat);
-    if (plan.kind === 'queue') {
-      const queuePosition = { ...plan.queuePosition, arrivedWallMs: call.state.openedWallMs };
-      call.apply({
-        kind: 'transferRequested',
-        legId,
-        isReferred: true,
-        to: { kind: 'queue', queuePosition },
-      });
-    } else if (this.#exceedsCallLimit(by === caller ? other : caller, plan)) return 486;
-    else if (plan.kind === 'dial')
-      call.apply({
-        kind: 'transferRequested',
-        legId,
-        isReferred: true,
-        to: trunkSelector.select(plan.target, isUrgent(call.state)),
-      });
-    else return plan.kind === 'refuse' ? plan.status : 480;
+    if (replaced === undefined) {
+      const to = this.#planNumber(request, number);
+      if (typeof to === 'number') return to;
+      call.apply({ kind: 'transferRequested', legId, isReferred: true, to });
+      return 202;
+    }
+    if (call.state.name !== 'talking' || call.state.consultation?.legId === legId) return 481;
+    // The transfer starts before its target is known, because the phone may hang up right after its REFER.
+    call.apply({ kind: 'transferRequested', legId, isReferred: true, to: undefined });
+    void transfers.complete(call, legId, { replaced, seatId }, (ringing) => {
+      // If the phone's CANCEL or BYE has overtaken its REFER, the number in Refer-To is dialled (RFC 5589 7.7).
+      const to = ringing === undefined ? this.#planNumber(request, number) : this.#admit(request, ringing);
+      const target = typeof to === 'number' ? to : ({ kind: 'unanswered', to } as const);
+      call.apply({ kind: 'targetFound', byLegId: legId, target });
+    });
     return 202;
+  }
+
+  /** @returns The destination, or the SIP status with which the transfer fails. */
+  #planNumber(request: TransferRequest, number: string): TransferDestination | number {
+    const { seats, dialPlan } = this.#options;
+    // Some phones put our Contact into Refer-To, and it has no number.
+    if (number === '') return 404;
+    const plan = dialPlan.planTransfer(number, seats.findSeat(request.seatId));
+    if (plan.kind === 'queue' || plan.kind === 'dial')
+      return this.#admit(request, plan.kind === 'queue' ? plan : plan.target);
+    return plan.kind === 'refuse' ? plan.status : 480;
+  }
+
+  /** Applies the transferee's waiting time, call limit and urgency to a destination. Returns like `#planNumber`. */
+  #admit({ call, stays }: TransferRequest, to: TransferDestination): TransferDestination | number {
+    if (to.kind === 'queue')
+      return {
+        kind: 'queue',
+        queuePosition: { ...to.queuePosition, arrivedWallMs: call.state.openedWallMs },
+      };
+    return this.#exceedsCallLimit(stays, { kind: 'dial', target: to, isOutbound: to.kind === 'trunk' })
+      ? 486
+      : this.#options.trunkSelector.select(to, isUrgent(call.state));
   }
 
   /**
@@ -100,14 +130,5 @@ export class ReferHandler {
     return (
       leg?.party.kind === 'seat' && this.#options.limits.findExceededLimit(leg.party, plan) !== undefined
     );
-  }
-
-  /** Finds an unanswered call that the seat has dialled. It may be in a queue, playing music on hold. */
-  #findRinging(sipCallId: string, seatId: string): CallSession | undefined {
-    return this.#options.calls.find((state) => {
-      const { party } = state.caller;
-      const isFromSeat = party.kind === 'seat' && party.seatId === seatId;
-      return state.sipCallId === sipCallId && isFromSeat && state.answeredWallMs === undefined;
-    });
   }
 }

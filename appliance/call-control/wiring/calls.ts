@@ -186,7 +186,6 @@ export function wireInbound(
     log,
   });
   const refer = new ReferHandler({
-    calls,
     legs,
     seats,
     dialPlan,
@@ -221,6 +220,7 @@ function collectServices(parts: Parts): CallServices {
     seatFree: seats.callEnded.bind(seats),
     ownLeg: legs.attach.bind(legs),
     partyLost: legs.endLostLeg.bind(legs),
+    mainDepartment: () => parts.acd.state.settings.strandedTo,
     hasPartnerForCalls: admission.hasPartnerForCalls.bind(admission),
     newMediaCallId: calls.newMediaCallId.bind(calls),
   };

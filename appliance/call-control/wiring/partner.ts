@@ -24,7 +24,7 @@ export function wirePartner(
     seats,
     tests,
     transfers: {
-      give: (replaced) => later().transfers.give(replaced),
+      give: (request) => later().transfers.give(request),
       onTaken: (legId) => {
         later().transfers.onTaken(legId);
       },
@@ -61,14 +61,15 @@ export function wirePartner(
 /** Creates the attended transfers, which may take a leg from the partner. */
 export function wireAttendedTransfers(
   options: CallControlOptions,
-  parts: Pick<Parts, 'legs' | 'seats' | 'partner'>,
+  parts: Pick<Parts, 'calls' | 'legs' | 'seats' | 'partner'>,
 ): Pick<Parts, 'transfers'> {
-  const { legs, seats, partner } = parts;
+  const { calls, legs, seats, partner } = parts;
   const { signalling, clock, log } = options;
   const transfers = new AttendedTransfers({
     signalling,
     partner,
     seats,
+    calls,
     findCall: legs.findCall.bind(legs),
     ownLeg: legs.attach.bind(legs),
     clock,

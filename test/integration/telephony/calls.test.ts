@@ -223,6 +223,18 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
     await lab.trunk.command({ do: 'hangUp', call: patient });
   });
 
+  it('rings the transferor again who hangs up although the transfer was refused', async (t) => {
+    t.defer(reset);
+    const { patient, seat } = await talkTo(second);
+    assert.is(await lab.phones.command({ do: 'hold', call: seat, isHolding: true }), 200);
+    assert.is(await lab.phones.command({ do: 'refer', call: seat, to: 'conference' }), 404);
+    await lab.phones.command({ do: 'hangUp', call: seat });
+    const { id } = await phoneCall(second, rings, 'the transferor rings');
+    await lab.phones.command({ do: 'answer', call: id });
+    await lab.waitForTwoWayAudio(carrier(patient), party(second, id));
+    await lab.trunk.command({ do: 'hangUp', call: patient });
+  });
+
   it('rejects a REFER to a conference and keeps the call', async (t) => {
     t.defer(reset);
     const { patient, seat } = await talkTo(second);

@@ -21,6 +21,11 @@ const EMERGENCY_SEATS = 2;
 const MAIN = '01065129000';
 const EMERGENCY = '01065129120';
 
+/** The patient's node, whether the colleague has answered, and whether the phone hangs up right after its REFER. */
+const TRANSFERS = SITE_NODES.flatMap((node) =>
+  [true, false].flatMap((isAnswered) => [false, true].map((hangsUp) => ({ node, isAnswered, hangsUp }))),
+);
+
 interface SeatStatus {
   readonly extension: string;
   readonly state: string;
@@ -109,31 +114,40 @@ spec('two nodes', { deadlineMs: 90_000 }, (it, before) => {
     });
   });
 
-  it('complete an attended transfer whose consultation is on the other node', async () => {
+  it('complete a transfer before or after the answer, whichever node has the consultation', async () => {
     const [seat, colleague] = ordinary.filter(({ extension }) => !phones.has(extension));
     assert.ok(seat);
     assert.ok(colleague);
     const phone = await plugIn(seat, 'a');
     const third = await plugIn(colleague, 'b');
     await logIn(phone, seat.agent);
-    for (const node of ['b', 'a'] as const) {
+    const untilColleagueRings = (previous?: string): Promise<CallReport> =>
+      lab.until(
+        lab.phones,
+        third.extension,
+        undefined,
+        (one) => rings(one) && one.id !== previous,
+        'the colleague rings',
+      );
+    for (const { node, isAnswered, hangsUp } of TRANSFERS) {
       await isReadyAtBoth(seat.extension);
       const patient = await talk(node, phone);
       const own = await lab.until(lab.phones, seat.extension, undefined, isTaken, 'the call is up');
       assert.is(await lab.phones.command({ do: 'hold', call: own.id, isHolding: true }), 200);
       const consultation = await lab.phones.call(seat.extension, colleague.extension);
       calls += 1;
-      const { id } = await lab.until(
-        lab.phones,
-        colleague.extension,
-        undefined,
-        rings,
-        'the colleague rings',
-      );
-      await lab.phones.command({ do: 'answer', call: id });
-      await lab.waitForTwoWayAudio([lab.phones, seat.extension, consultation, phone.hz], party(third, id));
+      let { id } = await untilColleagueRings();
+      if (isAnswered) {
+        await lab.phones.command({ do: 'answer', call: id });
+        await lab.waitForTwoWayAudio(party(phone, consultation), party(third, id));
+      }
       const request = { do: 'refer', call: own.id, to: colleague.extension, replaced: consultation } as const;
       assert.is(await lab.phones.command(request), 202);
+      if (hangsUp) await lab.phones.command({ do: 'hangUp', call: own.id });
+      if (!isAnswered) {
+        ({ id } = await untilColleagueRings(id));
+        await lab.phones.command({ do: 'answer', call: id });
+      }
       await lab.waitForTwoWayAudio([lab.trunk, `carrier-${node}`, patient, CARRIER_HZ], party(third, id));
       for (const call of [own.id, consultation])
         await lab.until(lab.phones, seat.extension, call, isOver, 'the transferor is released');

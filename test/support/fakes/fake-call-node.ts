@@ -373,8 +373,10 @@ export class FakeCallNode {
       forget: () => undefined,
       forgetSubscriptions: () => undefined,
       adoptLegs: () => Promise.resolve(new Set()),
+      // An early dialog is not found. The Call-ID of a leg that we have called is its leg ID.
       findReplaced: ({ sipCallId }) =>
-        this.control.calls.states.find((call) => call.sipCallId === sipCallId)?.caller.legId,
+        this.control.calls.states.find((call) => call.sipCallId === sipCallId && call.caller.isAnswered)
+          ?.caller.legId ?? (this.addresses.has(sipCallId) ? sipCallId : undefined),
       readLeg: () => Promise.resolve({}),
       takeLeg: () => Promise.resolve(),
       giveLeg: () => undefined,

@@ -58,6 +58,7 @@ export const noopServices: CallServices = {
   runApplication: () => undefined,
   seatBusy: () => undefined,
   seatFree: () => undefined,
+  mainDepartment: () => 'reception',
   hasPartnerForCalls: () => false,
   ownLeg: () => undefined,
   newMediaCallId: (callId) => `${callId}-new`,

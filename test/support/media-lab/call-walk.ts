@@ -275,7 +275,9 @@ export class CallWalk {
     return () => {
       const leg = second.call?.state.other;
       if (leg === undefined) throw new Error('the colleague has hung up');
-      this.#mustCall().apply({ kind: 'legTaken', byLegId: one.legId, isReferred: true, leg });
+      const call = this.#mustCall();
+      call.apply({ kind: 'transferRequested', legId: one.legId, isReferred: true, to: undefined });
+      call.apply({ kind: 'targetFound', byLegId: one.legId, target: { kind: 'consulted', leg } });
       second.call?.apply({ kind: 'legGiven', legId: leg.legId });
       line.call = this.#call;
     };

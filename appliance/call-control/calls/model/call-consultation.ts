@@ -17,7 +17,7 @@ export function holdRequested(draft: CallDraft, event: EventOf<'holdRequested'>)
     draft.ignore(event, 'the leg is not connected, or its hold state is unchanged');
     return;
   }
-  draft.changeLeg(legId, { isHolding: isHold, isHeldByCommand: isHold });
+  draft.changeLeg(legId, { isHolding: isHold, isHeldByCommand: isHold, transferFailedWallMs: undefined });
   draft.note(isHold ? 'held' : 'resumed', describeParty(leg.party));
   draft.do({ kind: isHold ? 'startMusic' : 'stopMusic', legId: held.legId });
 }
@@ -60,7 +60,13 @@ export function consultationEnded(draft: CallDraft, event: EventOf<'consultation
   if (handover === undefined) returnToWaiting(draft);
   else if (handover.kind === 'returned') {
     // The caller stays on hold, because the agent may not have noticed that the consultation is over.
-    const other = { ...handover.leg, isHolding: true, isHeldByCommand: true, isIdentityDue: true };
+    const other = {
+      ...handover.leg,
+      isHolding: true,
+      isHeldByCommand: true,
+      isIdentityDue: true,
+      transferFailedWallMs: draft.nowWallMs,
+    };
     draft.note('consultationEnded', describeParty(other.party));
     draft.change({
       name: 'talking',

@@ -11,6 +11,7 @@ import type {
   Party,
   RingingLeg,
   Target,
+  TransferTarget,
 } from './call-types.js';
 import { isUrgent } from './shown-number.js';
 
@@ -52,16 +53,23 @@ function findHandedOverLeg(handover: Handover | undefined): Leg | undefined {
  * @param gone The leg that has ended.
  */
 function decideHandover(call: CallState, gone: string | undefined): Handover | undefined {
-  const { name, caller, other, consultation, queuePosition, ringing, isEmergency, departmentId } = call;
+  const { caller, other, consultation } = call;
   const agent = [caller, other].find((leg) => leg?.legId === consultation?.legId);
   if (agent === undefined) return undefined;
-  if (agent.legId !== gone) return { kind: 'returned', leg: agent };
-  const consulted = agent === caller ? other : caller;
-  if (name === 'talking' && consulted !== undefined)
-    return { kind: 'consulted', leg: consulted, isEmergency, departmentId };
+  return agent.legId === gone ? findTransferTarget(call, agent) : { kind: 'returned', leg: agent };
+}
+
+/** Finds the party or the destination that an agent is consulting, from the workspace or on the phone's second line. */
+export function findTransferTarget(call: CallState, agent: Leg): TransferTarget | undefined {
+  const { name, caller, other, joining, queuePosition, ringing, isEmergency, departmentId } = call;
+  const consulted = (leg: Leg | undefined): TransferTarget | undefined =>
+    leg && { kind: 'consulted', leg, isEmergency, departmentId };
+  if (name === 'talking') return consulted(agent === caller ? other : caller);
+  // Otherwise it is the other party who waits, and who would be dropped with this call.
+  if (agent !== caller) return undefined;
   if (queuePosition !== undefined) return { kind: 'unanswered', to: { kind: 'queue', queuePosition } };
   const [rung] = Object.values(ringing);
-  return rung && { kind: 'unanswered', to: rung.target };
+  return consulted(joining?.leg) ?? (rung && { kind: 'unanswered', to: rung.target });
 }
 
 export class CallDraft {
@@ -174,7 +182,8 @@ export class CallDraft {
     const { caller, other, queuePosition, transfer, joining, isEmergency } = this.state;
     const keptLegId = this.#handOver(gone);
     this.endApplication('interrupted');
-    this.stopRinging();
+    // The target of a transfer rings again at once, so it has missed no call.
+    this.stopRinging(reason === 'transferred');
     if (queuePosition !== undefined)
       this.do({ kind: 'leaveQueue', why: reason === 'abandoned' ? 'abandoned' : 'elsewhere' });
     // If the call ends because the caller requested the callback again, it already exists.

@@ -59,7 +59,9 @@ function applyToGuest(draft: CallDraft, guest: Guest, event: Extract<GuestEvent,
     if (status === undefined) note(draft, 'guestLeft', guest);
     else {
       note(draft, 'guestFailed', guest, { status: String(status) });
-      if (role === 'participant') change(draft, { failure: { guest, status } });
+      if (role !== 'participant') return;
+      change(draft, { failure: { guest, status } });
+      draft.changeLeg(guest.agentLegId, { transferFailedWallMs: draft.nowWallMs });
     }
   }
 }

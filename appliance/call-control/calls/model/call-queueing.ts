@@ -299,7 +299,7 @@ function endIfNoTargets(draft: CallDraft, reason: EndReason, status = 480): void
 /**
  * Re-enqueues a patient whose transfer failed or whose agent was lost. The patient returns to the original department
  * with the original priority and waiting time, and hears music on hold.
- * @returns false if an ordinary call did not come from a queue.
+ * @returns false for an ordinary call from a phone, and if the agent of a call that did not come from a queue was lost.
  */
 export function requeue(
   draft: CallDraft,
@@ -308,9 +308,12 @@ export function requeue(
   const { departmentId, caller, answeredWallMs, openedWallMs, priority = 0 } = draft.state;
   if (answeredWallMs === undefined) return false;
   if (isUrgent(draft.state)) seekHelp(draft, trigger);
-  else if (departmentId === undefined || caller.party.kind !== 'trunk') return false;
+  else if (caller.party.kind !== 'trunk' || (departmentId === undefined && trigger === 'phoneLost'))
+    return false;
   else {
-    queue(draft, { departmentId, priority, skills: [], arrivedWallMs: openedWallMs, trigger: undefined });
+    if (departmentId === undefined) draft.do({ kind: 'sendToMainQueue' });
+    else
+      queue(draft, { departmentId, priority, skills: [], arrivedWallMs: openedWallMs, trigger: undefined });
     draft.do({ kind: 'startMusic', legId: caller.legId });
   }
   return true;
@@ -329,10 +332,16 @@ function transferFailed(
     // The music has already stopped if the transfer target had answered.
     draft.do({ kind: other.isHolding ? 'startMusic' : 'stopMusic', legId: draft.state.caller.legId });
     draft.do({ kind: 'restoreBridge' });
-    draft.change({ name: 'talking' });
-  } else if (recallSeatId !== undefined && !isUrgent(draft.state))
-    draft.ring({ kind: 'seat', seatId: recallSeatId }, undefined);
-  else if (!requeue(draft)) draft.end('noAnswer');
+    draft.change({ name: 'talking', other: { ...other, transferFailedWallMs: draft.nowWallMs } });
+  } else recall(draft, recallSeatId);
+}
+
+/** Rings the transferor, who has left, for a caller whose transfer has failed. An emergency does not wait for one seat. */
+export function recall(draft: CallDraft, seatId: string | undefined): void {
+  if (seatId !== undefined && !isUrgent(draft.state)) {
+    draft.do({ kind: 'startMusic', legId: draft.state.caller.legId });
+    draft.ring({ kind: 'seat', seatId }, undefined);
+  } else if (!requeue(draft)) draft.end('noAnswer');
 }
 
 export function notifyTransfer(draft: CallDraft, status: number): void {

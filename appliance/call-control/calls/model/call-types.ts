@@ -38,6 +38,8 @@ export interface Leg {
   readonly isHolding: boolean;
   /** The hold was commanded from the workspace, and the phone does not know about it. */
   readonly isHeldByCommand?: boolean;
+  /** When a transfer that this party asked for last failed. The party may not have noticed. */
+  readonly transferFailedWallMs?: number | undefined;
   /** Who is at the far end of a trunk now, if the carrier has reported a change. Empty if withheld. */
   readonly connectedNumber?: string;
   /** The phone has not been told yet who is at the other end. */
@@ -367,7 +369,7 @@ export interface CallState {
   /** The priority with which the call last left a queue. It applies again if the call returns there. */
   readonly priority?: number;
   readonly supervision?: Supervision | undefined;
-  /** The agent's leg in an emergency, while that phone sends no audio and does not respond. */
+  /** The agent's leg in an emergency, while that phone sends no audio, and does not respond or has never been heard. */
   readonly silentLegId?: string | undefined;
   /** The leg that has exchanged audio with the emergency caller, and since when the two have been connected. */
   readonly conversation?: { readonly legId: string; readonly sinceWallMs: number } | undefined;
@@ -424,8 +426,11 @@ export interface Consultation {
 
 export type Handover =
   /** The agent returns. */
-  | { readonly kind: 'returned'; readonly leg: Leg }
-  /** The agent has left, and the consulted party takes the call. */
+  { readonly kind: 'returned'; readonly leg: Leg } | TransferTarget;
+
+/** What a consultation gives to the held call when the agent leaves. */
+export type TransferTarget =
+  /** The consulted party takes the call. */
   | ({ readonly kind: 'consulted' } & ConsultedLeg)
   /** The agent has left before the destination answered. */
   | { readonly kind: 'unanswered'; readonly to: TransferDestination };
@@ -526,15 +531,18 @@ export type CallEvent =
       readonly isReferred: boolean;
       /** The transferor is hung up at once. */
       readonly isBlind?: boolean;
-      readonly to: TransferDestination;
+      /** Undefined for a REFER that names a consultation, which may be on the partner. `targetFound` follows. */
+      readonly to: TransferDestination | undefined;
     }
+  /** @property target The SIP status, if there is none. */
+  | { readonly kind: 'targetFound'; readonly byLegId: string; readonly target: TransferTarget | number }
+  /** This leg's REFER has been rejected. */
+  | { readonly kind: 'transferRefused'; readonly legId: string }
   /** Holds or resumes the call for this leg, whose phone sends no re-INVITE. */
   | { readonly kind: 'holdRequested'; readonly legId: string; readonly isHold: boolean }
   /** The leg moves to a consultation call. */
   | { readonly kind: 'consultationStarted'; readonly legId: string; readonly consultationCallId: string }
   | { readonly kind: 'consultationEnded'; readonly handover: Handover | undefined }
-  /** Attended transfer: the consulted leg joins from the consultation call. */
-  | ({ readonly kind: 'legTaken'; readonly byLegId: string; readonly isReferred: boolean } & ConsultedLeg)
   /** Attended transfer, in the consultation call: the leg has moved to another call and this call ends. */
   | { readonly kind: 'legGiven'; readonly legId: string }
   /** The ACD moved the call to its overflow department. */
@@ -660,6 +668,8 @@ export type CallEffect =
   | { readonly kind: 'startMusic'; readonly legId: string }
   | { readonly kind: 'stopMusic'; readonly legId: string }
   | { readonly kind: 'enqueue'; readonly queuePosition: QueuePosition }
+  /** Results in `queued`, for a call that has no department to return to. */
+  | { readonly kind: 'sendToMainQueue' }
   | { readonly kind: 'leaveQueue'; readonly why: 'abandoned' | 'elsewhere' }
   /** Keeps the caller's queue position as a callback request. */
   | { readonly kind: 'requestCallback'; readonly queuePosition: QueuePosition }

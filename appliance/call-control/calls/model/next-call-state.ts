@@ -60,7 +60,14 @@ import { identityReceived } from './call-identity.js';
 import { applyToGuests, handOverToGuest } from './call-guests.js';
 import { resume } from './resume-call.js';
 import { startSurvey } from './call-survey.js';
-import { applyTransfer, leaveTransfer } from './call-transfer.js';
+import {
+  continueWithout,
+  leaveTransfer,
+  legGiven,
+  targetFound,
+  transferRefused,
+  transferRequested,
+} from './call-transfer.js';
 import type { CallDirection, CallEvent, CallState, CallTransition, Leg, Party } from './call-types.js';
 
 export interface NewCall {
@@ -205,9 +212,10 @@ const HANDLERS: Handlers = {
   joinFailed: applyToJoin,
   legEnded,
   legRenegotiated: renegotiated,
-  transferRequested: applyTransfer,
-  legTaken: applyTransfer,
-  legGiven: applyTransfer,
+  transferRequested,
+  targetFound,
+  transferRefused,
+  legGiven,
   holdRequested,
   consultationStarted,
   consultationEnded,
@@ -348,6 +356,7 @@ type LegEnded = Extract<CallEvent, { kind: 'legEnded' }>;
 function legEnded(draft: CallDraft, event: LegEnded): void {
   const connected = draft.state.name === 'talking' ? draft.findLeg(event.legId) : undefined;
   if (connected !== undefined && handOverToGuest(draft, connected)) return;
+  if (connected !== undefined && event.isLost !== true && continueWithout(draft, connected)) return;
   const emergencyOutcome = decideOutcome(draft.state, event, draft.nowWallMs);
   if (emergencyOutcome !== undefined) draft.change({ emergencyOutcome });
   if (connected !== undefined && (event.isLost === true || leavesEmergencyOpen(draft.state, event)))

@@ -1,7 +1,7 @@
 /** Emits the effects that resume a call in a new process. Legs that were ringing in the old process are gone. */
 import { runApplication } from './call-application.js';
 import { isFromAnotherCall, staysConnected, type CallDraft } from './call-draft.js';
-import { playInitialTreatment, requeue } from './call-queueing.js';
+import { playInitialTreatment, requeue, returnToWaiting } from './call-queueing.js';
 import type { CallState } from './call-types.js';
 import { isUrgent } from './shown-number.js';
 
@@ -33,6 +33,11 @@ function resumeWaiting(draft: CallDraft, ringing: CallState['ringing']): void {
   const { queuePosition, caller, transfer } = draft.state;
   const dialled = Object.values(ringing).filter(({ offerId }) => offerId === undefined);
   if (queuePosition === undefined && dialled.length === 0 && transfer?.consultationCallId === undefined) {
+    // The old process was still looking for the consultation that a REFER had named.
+    if (transfer !== undefined) {
+      returnToWaiting(draft, 'refused', 503);
+      return;
+    }
     if (isUrgent(draft.state) && requeue(draft)) return;
     if (!caller.isAnswered) draft.do({ kind: 'refuseCaller', status: 480 });
     draft.end('noAnswer', caller.isAnswered ? undefined : caller.legId);

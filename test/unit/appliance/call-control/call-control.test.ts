@@ -804,26 +804,6 @@ spec('INVITE with Replaces (RFC 3891)', (it) => {
   });
 });
 
-spec('a transfer to a colleague who is still ringing', (it) => {
-  it('rings the colleague for the patient instead of the agent', async () => {
-    const { clock, a, callId } = await openConnectedCall();
-    a.register('8006');
-    a.calls('8005', '8006');
-    await clock.advance(SOON_MS);
-    const { sipCallId = '' } = a.control.calls.states.find(({ dialled }) => dialled === '8006') ?? {};
-    const replaced = { sipCallId, toTag: 'to', fromTag: 'from' };
-    assert.is(a.control.sip.onReferral(`${callId}-1`, { number: '8006', replaced }), 202);
-    await clock.advance(SOON_MS);
-    assert.equal(
-      a.control.calls.states.map((call) => [
-        call.callId,
-        Object.values(call.ringing).map(({ target }) => target),
-      ]),
-      [[callId, [{ kind: 'seat', seatId: 'seat-8006' }]]],
-    );
-  });
-});
-
 spec('a transfer to a department that the agent has called', (it) => {
   it('queues the patient instead of the agent, even once music on hold has started', async () => {
     const { clock, a, callId } = await openConnectedCall();

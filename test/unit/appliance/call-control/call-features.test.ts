@@ -1,6 +1,7 @@
 import { FakeClock } from '#cluster/base/clock.js';
 import { examplePin } from '#ops/tooling/lab/example-telephony.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { PlacedPair, specInEachPlacement } from '#test/support/fakes/placed-pair.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const MAIN = '01065129000';
@@ -145,49 +146,50 @@ spec('a diverted call', (it) => {
   });
 });
 
-spec('call pickup', (it) => {
+specInEachPlacement('call pickup', (it, placement) => {
+  const openPlaced = () => new PlacedPair(placement).start('8005', '8006', '8007', '8008');
   const partnerOf = (node: FakeCallNode, callId: string): unknown => {
     const state = node.control.calls.sessions.get(callId)?.state;
     return state?.name === 'talking' ? state.other?.party : undefined;
   };
 
   it('takes a queue call from a colleague of the same department, without a missed call', async () => {
-    const { a, soon } = await openPair();
-    const callId = a.calls(PATIENT, MAIN);
+    const { atPatient, atTarget, soon } = await openPlaced();
+    const callId = atPatient.calls(PATIENT, MAIN);
     await soon();
-    const pickup = a.calls('8006', '*8');
+    const pickup = atTarget.calls('8006', '*8');
     await soon();
-    assert.equal(partnerOf(a, callId), { kind: 'seat', seatId: 'seat-8006' });
+    assert.equal(partnerOf(atPatient, callId), { kind: 'seat', seatId: 'seat-8006' });
     assert.equal(
-      [a.answeredElsewhere, a.control.queue.waiting, a.identities],
+      [atPatient.answeredElsewhere, atPatient.control.queue.waiting, atPatient.identities],
       [[`${callId}-1`], [], [`${pickup}-0 ${PATIENT}`]],
     );
   });
 
-  it('takes a direct call that rings on the other node, once', async () => {
-    const { a, b, soon } = await openPair();
-    const callId = a.calls('8006', '8007');
+  it('takes a direct call once', async () => {
+    const pair = await openPlaced();
+    const { atPatient, atAgent, atTarget, soon } = pair;
+    const callId = atPatient.calls('8006', '8007');
     await soon();
-    const [first, second] = [b.calls('8012', '*8*8007'), b.calls('8011', '*88007')];
+    const legs = [atAgent.calls('8012', '*8*8007'), atTarget.calls('8011', '*88007')].map((id) => `${id}-0`);
     await soon();
-    assert.equal(partnerOf(a, callId), { kind: 'seat', seatId: 'seat-8012' });
-    const ended = [...a.recorded, ...b.recorded].filter((line) => line.startsWith('end b'));
-    assert.equal(ended, [`end ${second}-0`], first);
+    const kept = legs.filter((legId) => !pair.recorded.includes(`end ${legId}`));
+    assert.equal(kept, [atPatient.control.calls.sessions.get(callId)?.state.other?.legId]);
   });
 
   it("finds nothing in another group, at an idle seat, or for an external caller or the call's own caller", async () => {
-    const { a, soon } = await openPair();
-    const callId = a.calls('8008', '8007');
+    const { atPatient, atTarget, soon } = await openPlaced();
+    const callId = atPatient.calls('8008', '8007');
     await soon();
     const tries = [
-      a.calls('8012', '*8'),
-      a.calls('8006', '*8*8005'),
-      a.calls('8008', '*8'),
-      a.calls('8006', '*8*7'),
+      atTarget.calls('8012', '*8'),
+      atTarget.calls('8006', '*8*8005'),
+      atTarget.calls('8008', '*8'),
+      atTarget.calls('8006', '*8*7'),
     ];
-    a.calls(PATIENT, '*8*8007');
+    atTarget.calls(PATIENT, '*8*8007');
     await soon();
-    for (const id of tries) assert.ok(a.recorded.includes(`404 ${id}-0`), id);
-    assert.is(partnerOf(a, callId), undefined);
+    for (const id of tries) assert.ok(atTarget.recorded.includes(`404 ${id}-0`), id);
+    assert.is(partnerOf(atPatient, callId), undefined);
   });
 });

@@ -188,6 +188,7 @@ class Bench {
       leaveQueue: () => {
         if (this.fault !== undefined) throw new TypeError(this.fault);
       },
+      mainDepartment: () => 'reception',
       hasPartnerForCalls: () => this.hasPartner,
       partyLost: (legId) => {
         this.#note(`lost ${legId}`);

@@ -5,7 +5,7 @@ import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { assert, spec } from '#test/support/spec.js';
 
-const REPLACED = { sipCallId: 'consultation', toTag: '1', fromTag: '2' };
+const REQUEST = { replaced: { sipCallId: 'consultation', toTag: '1', fromTag: '2' }, seatId: 's1' };
 
 function legOf(legId: string, seatId: string): Leg {
   return { legId, party: { kind: 'seat', seatId }, sdp: 'v=0', isAnswered: true, isHolding: false };
@@ -43,14 +43,11 @@ class Bench {
         end: (legId) => {
           note(`end ${legId}`);
         },
-        notifyReferral: (_legId, status) => {
-          note(`NOTIFY ${String(status)}`);
-        },
       },
       partner: {
         isUp: isPartnerUp,
         requestLeg: () =>
-          Promise.resolve(this.given === undefined ? undefined : { leg: this.given, record: {} }),
+          Promise.resolve(this.given === undefined ? {} : { given: { leg: this.given, record: {} } }),
         send: ({ kind }) => {
           note(kind);
         },
@@ -63,6 +60,7 @@ class Bench {
           note(`${seatId} free`);
         },
       },
+      calls: { find: () => undefined },
       findCall: (legId) => (legId.startsWith('other') ? this.other : this.own),
       ownLeg: () => undefined,
       clock: this.clock,
@@ -71,9 +69,8 @@ class Bench {
   }
 
   async refer(): Promise<string> {
-    const status = this.transfers.onReferral(this.own, 'own-1', REPLACED);
-    await this.clock.advance(1);
-    return [String(status), ...this.recorded.splice(0)].join(', ');
+    await this.transfers.complete(this.own, 'own-1', REQUEST, () => void this.recorded.push('not found'));
+    return this.recorded.splice(0).join(', ');
   }
 
   /** A stub call session with only the members that these tests use. */
@@ -84,9 +81,9 @@ class Bench {
       state,
       apply: (event: CallEvent): void => {
         this.recorded.push(`${callId} ${event.kind}`);
-        if (event.kind === 'legTaken') {
-          this.takenAs = event.departmentId;
-          call.state = { ...call.state, joining: { leg: event.leg, offerId: undefined } };
+        if (event.kind === 'targetFound' && typeof event.target === 'object' && 'leg' in event.target) {
+          this.takenAs = event.target.departmentId;
+          call.state = { ...call.state, joining: { leg: event.target.leg, offerId: undefined } };
         }
         if (event.kind === 'legGiven') call.state = { ...call.state, name: 'ended' };
       },
@@ -101,7 +98,7 @@ class Bench {
 
 spec('attended transfer', (it) => {
   it('joins the consulted leg immediately when both calls are on the same address', async () => {
-    assert.is(await new Bench('a').refer(), '202, own legTaken, other legGiven');
+    assert.is(await new Bench('a').refer(), 'own targetFound, other legGiven');
   });
 
   it("carries over the consultation's department and emergency flag on either node", async () => {
@@ -110,37 +107,45 @@ spec('attended transfer', (it) => {
       await bench.refer();
       assert.is(bench.takenAs, 'emergency');
     }
-    const given = await new Bench('a').transfers.give(REPLACED);
+    const { given } = await new Bench('a').transfers.give(REQUEST);
     assert.equal([given?.isEmergency, given?.departmentId], [true, 'emergency']);
   });
 
   it("moves the dialog to the call's address first and keeps the seat busy throughout", async () => {
-    const recorded = '202, s2 busy, other legGiven, take other-1 to a, own legTaken, s2 free';
+    const recorded = 's2 busy, other legGiven, take other-1 to a, own targetFound, s2 free';
     assert.is(await new Bench('b').refer(), recorded);
   });
 
   it('fetches the consulted leg from the partner and confirms that it was taken', async () => {
     const bench = new Bench('b');
     bench.isHere = false;
-    assert.is(await bench.refer(), '202, take there-1 to a, own legTaken, legTaken');
+    assert.is(await bench.refer(), 'take there-1 to a, own targetFound, legTaken');
     bench.given = undefined;
-    assert.is(await bench.refer(), '202, NOTIFY 481');
+    assert.is(await bench.refer(), 'not found');
   });
 
   it('hands a leg to the partner only once and hangs it up if it is not taken', async () => {
     const bench = new Bench('b');
-    const both = await Promise.all([bench.transfers.give(REPLACED), bench.transfers.give(REPLACED)]);
+    const both = await Promise.all([bench.transfers.give(REQUEST), bench.transfers.give(REQUEST)]);
     assert.equal(
-      both.map((given) => given?.leg.legId),
+      both.map(({ given }) => given?.leg.legId),
       ['other-1', undefined],
     );
     bench.transfers.onTaken('other-1');
     await bench.clock.advance(10_000);
     assert.is(bench.recorded.join(', '), 's2 busy, other legGiven, s2 free, give other-1');
     const alone = new Bench('b');
-    await alone.transfers.give(REPLACED);
+    await alone.transfers.give(REQUEST);
     await alone.clock.advance(10_000);
     assert.is(alone.recorded.slice(2).join(', '), 's2 free, end other-1');
+  });
+
+  it('gives a node of release 1.3, which names no seat, a leg that has answered and nothing else', async () => {
+    const { replaced } = REQUEST;
+    assert.is((await new Bench('a').transfers.give({ replaced })).given?.leg.legId, 'other-1');
+    const { transfers, other, recorded } = new Bench('a');
+    Object.assign(other.state, { name: 'waiting', other: undefined, queuePosition: {} });
+    assert.equal([await transfers.give({ replaced }), recorded], [{}, []]);
   });
 
   it('sends a detached leg after its call when its dialog belonged to the other address', async () => {

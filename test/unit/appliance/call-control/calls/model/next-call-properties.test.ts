@@ -140,8 +140,10 @@ class World {
         this.busy.set('s80', (this.busy.get('s80') ?? 0) + 0);
         const party = { kind: 'trunk', trunkId: 'main', number: '3' } as const;
         const leg: Leg = { legId: 'd-1', party, sdp: 'x', isAnswered: true, isHolding: false };
-        this.apply({ kind: 'legTaken', byLegId: by.legId, isReferred: true, leg });
+        this.apply({ kind: 'transferRequested', legId: by.legId, isReferred: true, to: undefined });
+        this.apply({ kind: 'targetFound', byLegId: by.legId, target: { kind: 'consulted', leg } });
       });
+      event({ kind: 'transferRefused', legId: by.legId });
     }
     if (this.#rng.integer(0, 20) === 0) event({ kind: 'waitedTooLong' });
     if (this.#rng.integer(0, 20) === 0) event({ kind: 'mediaLost' });
@@ -188,6 +190,9 @@ class World {
         break;
       case 'enqueue':
         this.#isInQueue = true;
+        break;
+      case 'sendToMainQueue':
+        this.#inbox.push({ kind: 'queued', queuePosition });
         break;
       case 'leaveQueue':
         this.#isInQueue = false;

@@ -3,6 +3,7 @@ import type {
   CallEvent,
   CallState,
   CallStateName,
+  ConsultedLeg,
   Leg,
   QueuePosition,
   Target,
@@ -269,7 +270,10 @@ spec('call state machine', (it) => {
     const driver = talking().do(refer(seat('s2')), gone('c-1'));
     assert.is(driver.state.name, 'waiting');
     driver.take();
-    assert.is(driver.do({ kind: 'legFailed', legId: 'c-2', status: 408 }).take(), 'ring c-3 s1');
+    assert.is(
+      driver.do({ kind: 'legFailed', legId: 'c-2', status: 408 }).take(),
+      'startMusic c-0, ring c-3 s1',
+    );
     driver.do({ kind: 'legFailed', legId: 'c-3', status: 408 });
     assert.is(driver.take(), 'enqueue, startMusic c-0');
     const { state } = driver;
@@ -409,6 +413,13 @@ spec('call state machine', (it) => {
     assert.equal(Object.keys(driver.state.ringing), ['c-1'], "the ACD withdraws the seat's offer itself");
   });
 
+  const REFERRED = { kind: 'transferRequested', legId: 'c-1', isReferred: true, to: undefined } as const;
+  const found = (consulted: ConsultedLeg): CallEvent => ({
+    kind: 'targetFound',
+    byLegId: 'c-1',
+    target: { kind: 'consulted', ...consulted },
+  });
+
   it('moves the consulted leg into the call and ends the consultation', () => {
     const consultation = new CallDriver({ kind: 'seat', seatId: 's1' });
     consultation.do({ kind: 'dialled', target: seat('s3') }, takes('c-1'), joined('c-1'));
@@ -419,19 +430,19 @@ spec('call state machine', (it) => {
       'seatFree s3 false, endLeg c-0, seatFree s1 false, close transferred',
     );
     const driver = talking();
-    driver.do({ kind: 'legTaken', byLegId: 'c-1', isReferred: true, leg: { ...third, legId: 'd-1' } });
+    driver.do(REFERRED, found({ leg: { ...third, legId: 'd-1' } }));
     assert.is(driver.take(), 'stopMusic c-0, seatBusy s3, rejoin d-1');
     assert.is(driver.do(joined('d-1')).take(), 'notifyTransfer c-1 200, endLeg c-1, seatFree s1 true');
   });
 
   it('inherits the emergency flag of the consultation', () => {
-    const taken = { kind: 'legTaken', byLegId: 'c-1', isReferred: true, leg } as const;
     const { state } = talking().do(
-      { ...taken, isEmergency: true, departmentId: 'emergency' },
+      REFERRED,
+      found({ leg, isEmergency: true, departmentId: 'emergency' }),
       joined(leg.legId),
     );
     assert.equal([state.isEmergency, state.departmentId], [true, 'emergency']);
-    const { state: ordinary } = talking().do(taken, joined(leg.legId));
+    const { state: ordinary } = talking().do(REFERRED, found({ leg }), joined(leg.legId));
     assert.equal([ordinary.isEmergency, ordinary.departmentId], [false, queuePosition({}).departmentId]);
   });
 
@@ -548,7 +559,8 @@ const EVENTS: {
   legEnded: { kind: 'legEnded', legId: 'c-1', by: 'party' },
   legRenegotiated: { kind: 'legRenegotiated', legId: 'c-1', sdp: 'new', isHold: true },
   transferRequested: { kind: 'transferRequested', legId: 'c-1', isReferred: true, to: seat('s2') },
-  legTaken: { kind: 'legTaken', byLegId: 'c-1', isReferred: true, leg },
+  targetFound: { kind: 'targetFound', byLegId: 'c-1', target: { kind: 'consulted', leg } },
+  transferRefused: { kind: 'transferRefused', legId: 'c-1' },
   legGiven: { kind: 'legGiven', legId: 'c-1' },
   overflowed: { kind: 'overflowed', departmentId: 'reception' },
   movedByTrigger: { kind: 'movedByTrigger', queuePosition: queuePosition() },
@@ -635,7 +647,7 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
     legRenegotiated: 'ignored',
     callerBack: 'ignored',
     transferRequested: 'ignored',
-    legTaken: 'ignored',
+    targetFound: 'ignored',
     legGiven: 'ignored',
     legAnswered: 'connecting',
     callerAnswerFailed: 'ended',
@@ -676,8 +688,8 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
     legFailed: 'ignored',
     legRenegotiated: 'ignored',
     transferRequested: 'ignored',
-    legTaken: 'ignored',
-    legGiven: 'ignored',
+    targetFound: 'ignored',
+    legGiven: 'ended',
     joined: 'talking',
     joinFailed: 'waiting',
     offerWithdrawn: 'waiting',
@@ -715,7 +727,7 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
     transferRequested: 'waiting',
     holdRequested: 'talking',
     consultationStarted: 'waiting',
-    legTaken: 'connecting',
+    transferRefused: 'talking',
     legGiven: 'ended',
     legEnded: 'ended',
     callerAnswerFailed: 'ended',
