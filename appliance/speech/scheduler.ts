@@ -10,13 +10,14 @@ import {
   type SpeechStatus,
   type Utterance,
 } from '#cluster/contracts/speech.js';
+import type { Heard } from '#cluster/rules/speech/model/heard.js';
 
-export type Outcome = Pick<Utterance, 'text' | 'skipped'>;
+export type Outcome = Heard & Pick<Utterance, 'skipped'>;
 
 export interface Job {
   readonly priority: SpeechPriority;
   readonly audioMs: number;
-  readonly recognise: () => Promise<string>;
+  readonly recognise: () => Promise<Heard>;
 }
 
 interface QueuedJob extends Job {
@@ -100,13 +101,13 @@ export class Scheduler {
     const startMs = this.#clock.monotonicMs();
     this.#queue.delete(job);
     this.#running.set(job, startMs);
-    const text = await job.recognise().catch(() => undefined);
+    const heard = await job.recognise().catch(() => undefined);
     const endMs = this.#clock.monotonicMs();
     this.#running.delete(job);
     const recent = this.#finished.filter((one) => endMs - one.endMs < LOAD_WINDOW_MS);
     this.#finished = [...recent, { startMs, endMs }];
-    this.#count(job, text === undefined ? 'failed' : 'recognised');
-    job.settle(text === undefined ? { text: '', skipped: 'failed' } : { text });
+    this.#count(job, heard === undefined ? 'failed' : 'recognised');
+    job.settle(heard ?? { text: '', skipped: 'failed' });
     this.#dispatch();
   }
 

@@ -5,7 +5,8 @@ import type { Log } from '#cluster/base/log.js';
 import { decodeALaw } from '#cluster/base/tone.js';
 import type { Handlers } from '#cluster/base/contract.js';
 import type { SpeechContract, SpeechStart, SpeechStatus } from '#cluster/contracts/speech.js';
-import type { Recogniser } from './engines/recogniser.js';
+import { mapHeard } from '#cluster/rules/speech/model/heard.js';
+import { NO_BIAS, type Recogniser } from './engines/recogniser.js';
 import { speechErrors } from './errors.js';
 import { EventFeed } from './event-feed.js';
 import type { EchoFilter } from './model/clean-text.js';
@@ -35,9 +36,9 @@ const TEXT_LENGTH_MAX = 200;
 export class SpeechService {
   readonly streams: Streams;
   readonly handlers: Handlers<SpeechContract> = {
-    sync: ({ streams, hotwords }) => {
+    sync: ({ streams, keywords }) => {
       this.streams.replace(streams);
-      this.#hotwords = hotwords ?? this.#hotwords;
+      this.#keywords = keywords ?? this.#keywords;
       return null;
     },
     recognise: async ({ audio }) => ({ text: await this.#test(Buffer.from(audio, 'base64')) }),
@@ -50,7 +51,7 @@ export class SpeechService {
   #health: Pick<SpeechStatus, 'state' | 'problem'> = { state: 'loading' };
   #recogniser: Recogniser | undefined;
   #isChecking = false;
-  #hotwords: readonly string[] = [];
+  #keywords: readonly string[] = [];
 
   constructor(options: SpeechServiceOptions) {
     this.#options = options;
@@ -64,7 +65,8 @@ export class SpeechService {
       onStart: (start) => {
         this.#feed.add({ kind: 'started', ...start });
       },
-      onEnd: (start, endWallMs, samples) => void this.#transcribe(start, endWallMs, samples),
+      onEnd: (start, endWallMs, samples, { expected = [] }) =>
+        void this.#transcribe(start, endWallMs, samples, expected),
       clock,
     });
   }
@@ -102,21 +104,31 @@ export class SpeechService {
     if (hasChanged) this.#feed.wake();
   }
 
-  async #transcribe(start: SpeechStart, endWallMs: number, samples: Float32Array): Promise<void> {
+  async #transcribe(
+    start: SpeechStart,
+    endWallMs: number,
+    samples: Float32Array,
+    expected: readonly string[],
+  ): Promise<void> {
     const { priority } = start;
-    const outcome = await this.#scheduler.submit({
+    const { skipped, ...heard } = await this.#scheduler.submit({
       priority,
       audioMs: (1000 * samples.length) / TELEPHONE_RATE,
       recognise: async () => {
         if (this.#recogniser === undefined) throw new Error('the recogniser is not ready');
-        // Hotwords cost CPU time, and nothing acts on an agent's words.
-        return this.#recogniser.recognise(upsample(samples), priority === 'agent' ? [] : this.#hotwords);
+        // A bias costs CPU time, and nothing acts on an agent's words.
+        return this.#recogniser.recognise(
+          upsample(samples),
+          priority === 'agent' ? NO_BIAS : { keywords: this.#keywords, expected },
+        );
       },
     });
-    if (outcome.skipped === 'failed') void this.check();
-    const heard = outcome.text.trim().slice(0, TEXT_LENGTH_MAX);
-    const text = priority === 'waiting' ? this.#options.echoes.remove(heard) : heard;
-    this.#feed.add({ kind: 'utterance', ...start, endWallMs, ...outcome, text });
+    if (skipped === 'failed') void this.check();
+    const cleaned = mapHeard(heard, (text) => {
+      const cut = text.trim().slice(0, TEXT_LENGTH_MAX);
+      return priority === 'waiting' ? this.#options.echoes.remove(cut) : cut;
+    });
+    this.#feed.add({ kind: 'utterance', ...start, endWallMs, ...cleaned, ...(skipped && { skipped }) });
   }
 
   async #test(aLaw: Buffer): Promise<string> {
@@ -130,13 +142,18 @@ export class SpeechService {
     let heard = '';
     for (const event of await new VoiceDetector(this.#options.voiceModel).push(withPauses)) {
       if (event.kind !== 'ended') continue;
-      const { text, skipped } = await this.#scheduler.submit({
+      const {
+        text,
+        asKeyword = text,
+        skipped,
+      } = await this.#scheduler.submit({
         priority: 'agent',
         audioMs: (1000 * event.samples.length) / TELEPHONE_RATE,
-        recognise: () => recogniser.recognise(upsample(event.samples), this.#hotwords),
+        recognise: () =>
+          recogniser.recognise(upsample(event.samples), { ...NO_BIAS, keywords: this.#keywords }),
       });
       if (skipped !== undefined) throw speechErrors.SPEECH_TEST_SKIPPED({ reason: skipped });
-      heard += this.#options.echoes.remove(text.trim().slice(0, TEXT_LENGTH_MAX));
+      heard += this.#options.echoes.remove(asKeyword.trim().slice(0, TEXT_LENGTH_MAX));
     }
     return heard;
   }

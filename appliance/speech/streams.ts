@@ -13,7 +13,12 @@ export interface StreamsOptions {
   readonly voiceModel: VoiceModel;
   readonly onStart: (start: SpeechStart) => void;
   /** @param samples The utterance at 8 kHz. */
-  readonly onEnd: (start: SpeechStart, endWallMs: number, samples: Float32Array) => void;
+  readonly onEnd: (
+    start: SpeechStart,
+    endWallMs: number,
+    samples: Float32Array,
+    stream: SpeechStream,
+  ) => void;
   readonly clock: Clock;
 }
 
@@ -98,7 +103,7 @@ export class Streams {
         onStart(party.start);
         this.#endWhenIdle(party, party.start);
       } else if (party.start !== undefined) {
-        onEnd(party.start, Math.max(wallMs, party.start.startWallMs), event.samples);
+        onEnd(party.start, Math.max(wallMs, party.start.startWallMs), event.samples, party.stream);
         party.start = undefined;
       }
     }

@@ -42,6 +42,10 @@ export interface AssistantReply {
   readonly next: AssistantNext;
   /** The patient's request has been answered or carried out. */
   readonly isServed?: true;
+  /** On the phone: the replies that the recogniser should favour, the likeliest first. None is a yes. */
+  readonly expected?: readonly string[];
+  /** On the phone: the words led nowhere, so the channel asks for a key. The lines leave out a read-back that the caller has heard. */
+  readonly isMissed?: true;
 }
 
 export const ASSISTANT_CONTRACT = {
@@ -61,6 +65,10 @@ export const ASSISTANT_CONTRACT = {
       /** `resume` repeats the last reply after a takeover, or tells the outcome of a write that was in progress. */
       kind: oneOf('text', 'choice', 'silence', 'identified', 'notIdentified', 'resume'),
       text: optional(text(4000)),
+      /** The text comes from a recogniser, so a reply that leads nowhere is a miss and no failure. */
+      isSpoken: optional(boolean),
+      /** The same speech, recognised with `expected` favoured. It neither agrees to anything nor ends the dialogue. */
+      asExpected: optional(text(4000)),
       /** The `id` of an offered choice, or one of the templates' `STANDING_CHOICES`. `emergency` says that triage has taken the contact. */
       choice: optional(text(60)),
       /** The text or key began before the patient had the whole read-back. It then confirms nothing. */
@@ -71,7 +79,7 @@ export const ASSISTANT_CONTRACT = {
     /** Default: 6,000. */
     deadlineMs: optional(integer(100)),
   }).returns<AssistantReply>(),
-  /** Returns the clinics, doctors and other words that the speech recogniser should favour. None is patient data. */
+  /** Returns the words that a caller's first request is expected to have. None is patient data. */
   assistantVocabulary: method({}).returns<{ readonly words: readonly string[] }>(),
 };
 

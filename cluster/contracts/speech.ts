@@ -6,6 +6,7 @@
  */
 import { method } from '../base/contract.js';
 import { array, integer, object, oneOf, optional, string, text, type Schema } from '../base/params.js';
+import type { Heard } from '../rules/speech/model/heard.js';
 
 /**
  * In the order in which they are served under overload.
@@ -32,11 +33,9 @@ export interface SpeechStart {
 }
 
 /** What one party said between two pauses. Longer speech is cut into utterances of a few seconds. */
-export interface Utterance extends SpeechStart {
+export interface Utterance extends SpeechStart, Heard {
   readonly endWallMs: number;
-  /** Simplified Chinese, with or without punctuation. Empty if the sound was not speech or was skipped. */
-  readonly text: string;
-  /** Why the audio was not recognised. */
+  /** Why the audio was not recognised. The text is then empty. */
   readonly skipped?: 'overload' | 'failed';
 }
 
@@ -93,6 +92,8 @@ const speechStream = object({
   /** The source of the RTP copy, which carries PCMA or PCMU. */
   address: text(15),
   port: integer(1),
+  /** The replies that the open question expects, the likeliest first. None may be a yes. */
+  expected: optional(array(string)),
 });
 
 export type SpeechStream = typeof speechStream extends Schema<infer Stream> ? Stream : never;
@@ -103,9 +104,9 @@ export const TEST_AUDIO_LENGTH_MAX = 128_000;
 export const SPEECH_CONTRACT = {
   /**
    * Replaces the set of streams. Idempotent.
-   * @param hotwords Phrases that the recogniser should favour, if it can. Absent if they have not changed.
+   * @param keywords The phrases that every caller's speech is searched for, the most important first. Absent if they have not changed.
    */
-  sync: method({ streams: array(speechStream), hotwords: optional(array(string)) }).returns<null>(),
+  sync: method({ streams: array(speechStream), keywords: optional(array(string)) }).returns<null>(),
   /**
    * Hears A-law audio in base64 as if a waiting caller had said it, but at the lowest priority.
    * @throws SPEECH_TEST_SKIPPED

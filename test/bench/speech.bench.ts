@@ -20,8 +20,8 @@ import { readings } from '#test/support/readings.js';
 import { obtainModel, readClips, type Clip } from '#test/support/speech/clips.js';
 import { LEADING_PAUSE_MS, withPauses } from '#test/support/speech/sounds.js';
 import { SpeechSite } from '#test/support/speech/speech-site.js';
-import { HOTWORDS } from '#test/support/speech/telephone-line.js';
 import { lettersOf } from '#web-admin/features/patients/speech/model/score-clips.js';
+import { KEYWORDS } from '#test/support/speech/telephone-line.js';
 import { BenchUsageError, parseBenchArguments } from './bench-arguments.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
@@ -96,7 +96,12 @@ async function recogniseAll(
     for (let at = 160; at <= samples.length; at += 160)
       for (const event of await detector.push(samples.subarray(at - 160, at))) {
         if (event.kind !== 'ended') continue;
-        heard += echoes.remove(await recogniser.recognise(upsample(event.samples), HOTWORDS));
+        // The keywords cost time here as in a call, but only the unbiased text acts without a question.
+        const { text } = await recogniser.recognise(upsample(event.samples), {
+          keywords: KEYWORDS,
+          expected: [],
+        });
+        heard += echoes.remove(text);
         speechEndMs = (1000 * at) / TELEPHONE_RATE - event.agoMs;
       }
     results.push({ ...clip, heard, speechEndMs });

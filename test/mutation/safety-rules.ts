@@ -37,6 +37,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/call-control/inbound/rejected-emergencies.ts',
       'appliance/call-control/routing/model/decide-route.ts',
       'appliance/call-control/routing/model/decide-trigger.ts',
+      'appliance/call-control/routing/model/judge-heard.ts',
     ],
     otherTests: [
       'test/unit/appliance/call-control/acd/model/dispatch-state.test.ts',
@@ -75,6 +76,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'cluster/schema/his-keys.ts',
       'cluster/rules/assistant/model/read-consent.ts',
       'cluster/rules/identity/weaker-checks.ts',
+      'cluster/rules/speech/model/spoken-keys.ts',
     ],
     otherTests: ['test/unit/appliance/business/channels/chat/birth-date.test.ts'],
   },
@@ -82,6 +84,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
     sources: [
       'appliance/business/base/new-destination.ts',
       'appliance/business/patients/access/',
+      'appliance/business/patients/assistant/model/spoken-turn.ts',
       'appliance/business/patients/connectors/interfaces/config-changes.ts',
       'appliance/business/telephony/sip-traces/read-trace.ts',
       'web-admin/auth/directory-review.ts',

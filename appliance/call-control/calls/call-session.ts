@@ -335,7 +335,7 @@ export class CallSession {
   }
 
   /** Plays an announcement to a waiting caller; see {@link PromptPlayer.announce}. */
-  announce(files: readonly string[], ifBusy: 'wait' | 'skip'): void {
+  announce(files: readonly Audio[], ifBusy: 'wait' | 'skip'): void {
     this.#player.announce(files, ifBusy);
   }
 

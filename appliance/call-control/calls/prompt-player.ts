@@ -27,11 +27,11 @@ export class PromptPlayer {
   readonly #silenced = new Set<string>();
   #isGreeted = false;
   /** Files to play once the caller has been answered and greeted. */
-  readonly #afterGreeting: string[] = [];
+  readonly #afterGreeting: Audio[] = [];
   /**
    * The announcements queued for the caller before music resumes. Played concurrently, they would cut each other off.
    */
-  #announcements: { readonly files: string[]; readonly stopped: AbortController } | undefined;
+  #announcements: { readonly files: Audio[]; readonly stopped: AbortController } | undefined;
   /** The notice that is playing. Music and announcements wait until it is over. */
   #notice: { readonly over: Promise<void>; isDue: boolean } | undefined;
   /** Aborted to play the prompts of the call application again from their beginning. */
@@ -78,7 +78,7 @@ export class PromptPlayer {
    * @param ifBusy `skip` drops a time-sensitive announcement if the caller is hearing another one or is not answered
    *   yet.
    */
-  announce(files: readonly string[], ifBusy: 'wait' | 'skip'): void {
+  announce(files: readonly Audio[], ifBusy: 'wait' | 'skip'): void {
     const { caller } = this.#call.state();
     if (!this.#music.has(caller.legId)) {
       if (ifBusy === 'wait') this.#afterGreeting.push(...files);
@@ -246,7 +246,7 @@ export class PromptPlayer {
   }
 
   /** Plays files in order and then resumes music on hold. Stops when the caller is connected. */
-  async #playAnnouncements(legId: string, files: readonly string[]): Promise<void> {
+  async #playAnnouncements(legId: string, files: readonly Audio[]): Promise<void> {
     if (!this.#music.has(legId)) return;
     if (this.#announcements !== undefined) {
       this.#announcements.files.push(...files);
@@ -266,7 +266,7 @@ export class PromptPlayer {
    * Plays the queued files.
    * @param files May grow during playback.
    */
-  async #playFiles(legId: string, files: string[], stopped: AbortSignal): Promise<void> {
+  async #playFiles(legId: string, files: Audio[], stopped: AbortSignal): Promise<void> {
     for (let file = files.shift(); file !== undefined; file = files.shift()) {
       while (this.#notice !== undefined) await this.#notice.over;
       if (!this.#music.has(legId) || stopped.aborted) return;
@@ -280,7 +280,7 @@ export class PromptPlayer {
    * Plays one file.
    * @returns Its duration, or 0 if it cannot be played; later files are still played.
    */
-  async #playFile(legId: string, file: string, others: () => readonly MediaLeg[]): Promise<number> {
+  async #playFile(legId: string, file: Audio, others: () => readonly MediaLeg[]): Promise<number> {
     const { media } = this.#options;
     try {
       const { lengthMs } = await this.#call.inOrder(() =>
@@ -288,7 +288,10 @@ export class PromptPlayer {
       );
       return lengthMs;
     } catch (error) {
-      this.#call.log.error({ err: error, file }, 'failed to play an announcement file');
+      this.#call.log.error(
+        { err: error, ...(typeof file === 'string' && { file }) },
+        'failed to play an announcement file',
+      );
       return 0;
     }
   }

@@ -1,4 +1,5 @@
 /** Sends a caller's turns to the assistant in the business process. Nothing that it sends or receives is logged. */
+import type { Clock } from '#cluster/base/clock.js';
 import type { Client, ParamsOf } from '#cluster/base/contract.js';
 import type { Log } from '#cluster/base/log.js';
 import type { AssistantContract, AssistantNext, AssistantReply } from '#cluster/contracts/assistant.js';
@@ -22,6 +23,8 @@ const OUTCOMES: ReadonlySet<Template> = new Set([
   'tooManyAppointments',
 ]);
 
+const OPENING_REFRESH_MS = 60_000;
+
 function nextOf(next: AssistantNext): SpokenReply['next'] {
   if (next.kind !== 'agent') return next;
   return {
@@ -42,7 +45,7 @@ function withoutSameDate(
 }
 
 function toSpoken(
-  { state, lines, choices, next, isServed }: AssistantReply,
+  { state, lines, choices, next, isServed, expected, isMissed }: AssistantReply,
   language: SpeechLanguage,
 ): SpokenReply {
   // The flow has its own closing words.
@@ -58,17 +61,23 @@ function toSpoken(
     })),
     next: nextOf(next),
     ...(isServed && { isServed }),
+    ...(expected && { expected }),
+    ...(isMissed && { isMissed }),
   };
 }
 
 export class AssistantTurns {
   readonly #client: Client<AssistantContract>;
+  readonly #clock: Clock;
   readonly #log: Log;
+  #opening: readonly string[] = [];
+  #openingDueMs = -Infinity;
   /** The state of each dialogue that is waiting for its caller, keyed by call ID. */
   readonly #open = new Map<string, string>();
 
   /** @param client Must reject after `SELF_SERVICE_DEADLINE_MS`. */
-  constructor(client: Client<AssistantContract>, events: CallEvents, log: Log) {
+  constructor(client: Client<AssistantContract>, events: CallEvents, clock: Clock, log: Log) {
+    this.#clock = clock;
     this.#client = client;
     this.#log = log;
     events.on('stateChanged', ({ call }) => {
@@ -76,6 +85,20 @@ export class AssistantTurns {
     });
     for (const name of ['ended', 'released'] as const)
       events.on(name, ({ call }) => this.#open.delete(call.callId));
+  }
+
+  /** Returns what a first request is expected to name. No call waits for it, so a change applies from a later question. */
+  listOpeningWords(): readonly string[] {
+    const nowMs = this.#clock.monotonicMs();
+    if (nowMs >= this.#openingDueMs) {
+      this.#openingDueMs = nowMs + OPENING_REFRESH_MS;
+      // While the business process is down, the last words serve.
+      this.#client('assistantVocabulary', {}).then(
+        ({ words }) => (this.#opening = words),
+        () => undefined,
+      );
+    }
+    return this.#opening;
   }
 
   /** Never rejects: any failure is the exit `unavailable`. */
@@ -90,7 +113,7 @@ export class AssistantTurns {
       // This selects the language of names, which the voice can read only in Chinese.
       language: 'zh',
       ...(dialogue !== undefined && { state: dialogue }),
-      input,
+      input: input.kind === 'text' ? { ...input, isSpoken: true } : input,
       isKeysOnly: !isByVoice,
       deadlineMs: BUSINESS_DEADLINE_MS,
     };

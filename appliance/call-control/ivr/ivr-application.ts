@@ -58,7 +58,7 @@ export interface IvrOptions {
   readonly triggers: Pick<Triggers, 'dismissAlert' | 'record' | 'triage'>;
   readonly flows: FlowSource;
   readonly selfService: Pick<SelfService, 'ask'>;
-  readonly assistant: Pick<AssistantTurns, 'send'>;
+  readonly assistant: Pick<AssistantTurns, 'listOpeningWords' | 'send'>;
   readonly destinations: FlowDestinations;
   readonly voicemail: Voicemail;
   readonly listener: Pick<IntentListener, 'isAvailable' | 'listen'>;
@@ -236,15 +236,16 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
 
   /** One of the hospital's own keyword rules, such as that for a fever, goes before the assistant. */
   async #hear(
-    { speech, language, waitMs, isOpening }: Extract<IvrAction, { readonly kind: 'hear' }>,
+    { speech, language, waitMs, isOpening, expected = [] }: Extract<IvrAction, { readonly kind: 'hear' }>,
     call: CallSession,
     stopped: AbortSignal,
   ): Promise<FlowEvent> {
-    const { turns, triggers } = this.#options;
+    const { turns, triggers, assistant } = this.#options;
     const values = speech.filter((segment) => segment.kind !== 'prompt');
     const question = {
       audio: this.#audioOf(speech, language),
       valueWords: values.map((value) => valueWords(value, language)).join(''),
+      expected: isOpening ? assistant.listOpeningWords() : expected,
       waitMs,
     };
     const heard = await turns.hear(call, question, stopped);

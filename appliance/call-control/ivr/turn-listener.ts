@@ -1,15 +1,19 @@
-/** Listens for one turn of a caller who talks to the assistant, and lets the caller interrupt. The words stay in memory. */
+/** Asks one question, tells the recogniser what to expect, and lets the caller interrupt. The words stay in memory. */
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Utterance } from '#cluster/contracts/speech.js';
 import type { FlowEvent } from '#cluster/rules/flows/model/run-types.js';
+import { findSpokenKey } from '#cluster/rules/speech/model/spoken-keys.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { Audio } from '../ports/media-port.js';
+import type { CallSpeech } from '../speech/call-speech.js';
 
 export interface Question {
   readonly audio: readonly Audio[];
   /** The words of the values in the audio. The speech process removes only the echo of recorded prompts. */
   readonly valueWords: string;
+  /** The replies to favour, the likeliest first. None may be a yes. */
+  readonly expected: readonly string[];
   /** How long to wait for an answer after the audio. */
   readonly waitMs: number;
 }
@@ -26,13 +30,16 @@ interface TurnOptions {
 const ECHO_ONSET_MS = 1000;
 const ECHO_CHARACTERS_MIN = 4;
 const ECHO_SHARE_MIN = 0.8;
-/** How long to wait for the rest of a sentence, in addition to the pause that ends an utterance. */
+/** How long to wait for the rest of a sentence once its words have arrived. */
 export const SETTLE_MS = 400;
+/** A caller who has been silent for this long while the recogniser was working has finished. */
+export const TURN_PAUSE_MS = 1300;
 /** How long speech or noise may extend the wait. */
 const EXTENSION_MS_MAX = 12_000;
 const TEXT_CHARACTERS_MAX = 500;
 
 function isEchoOf(valueWords: string, text: string): boolean {
+  if (findSpokenKey(text) !== undefined) return true;
   const characters = text.match(/\p{Script=Han}/gu) ?? [];
   const echoed = characters.filter((character) => valueWords.includes(character));
   return characters.length >= ECHO_CHARACTERS_MIN && echoed.length >= characters.length * ECHO_SHARE_MIN;
@@ -56,6 +63,8 @@ class Turn {
   /** On a line with echo or noise, only recognised words stop the audio. */
   #isNoisy = false;
   #text = '';
+  #asExpected = '';
+  #speechEndWallMs = Infinity;
   #isEarly = false;
   #timer: Timer | undefined;
 
@@ -81,11 +90,15 @@ class Turn {
     this.#schedule();
   }
 
-  onUtterance({ id, text }: Utterance): void {
+  onUtterance({ id, text, asExpected: biased, endWallMs }: Utterance): void {
+    // The recogniser may have had the expectations of the previous question.
+    const asExpected = this.#question.expected.length > 0 ? (biased ?? text) : text;
     const mayBeEcho = this.#isNoisy && this.#open.get(id) === true;
     const hasBegunHere = this.#open.delete(id);
     if (text !== '' && !(mayBeEcho && isEchoOf(this.#question.valueWords, text))) {
       this.#text = `${this.#text} ${text}`.trim().slice(0, TEXT_CHARACTERS_MAX);
+      this.#asExpected = `${this.#asExpected} ${asExpected}`.trim().slice(0, TEXT_CHARACTERS_MAX);
+      this.#speechEndWallMs = endWallMs;
       this.#isEarly ||= !hasBegunHere;
       this.#interrupt();
     }
@@ -122,7 +135,8 @@ class Turn {
   #schedule(): void {
     if (this.#playback !== undefined) return;
     const leftMs = this.#quietSinceMs + this.#question.waitMs - this.#clock.monotonicMs();
-    const wantedMs = this.#text !== '' || this.#isInterrupted ? SETTLE_MS : leftMs;
+    const settleMs = Math.min(SETTLE_MS, this.#speechEndWallMs + TURN_PAUSE_MS - this.#clock.wallMs());
+    const wantedMs = this.#text !== '' || this.#isInterrupted ? settleMs : leftMs;
     const delayMs = Math.min(this.#open.size > 0 ? Infinity : wantedMs, leftMs + EXTENSION_MS_MAX);
     this.#timer?.cancel();
     this.#timer = this.#clock.schedule(Math.max(0, delayMs), () => {
@@ -134,7 +148,8 @@ class Turn {
     if (this.#text !== '') {
       // Words that the recogniser has not delivered could reverse a yes.
       const isEarly = this.#isEarly || this.#open.size > 0;
-      this.#resolve({ kind: 'said', text: this.#text, isEarly });
+      const biased = this.#asExpected !== this.#text && { asExpected: this.#asExpected };
+      this.#resolve({ kind: 'said', text: this.#text, ...biased, isEarly });
     } else if (this.#isInterrupted) {
       // A cough or a door has stopped the question, so the caller has not heard it.
       this.#isInterrupted = false;
@@ -146,11 +161,13 @@ class Turn {
 }
 
 export class TurnListener {
+  readonly #speech: Pick<CallSpeech, 'expect'>;
   readonly #clock: Clock;
   /** Keyed by call ID. */
   readonly #turns = new Map<string, Turn>();
 
-  constructor(events: CallEvents, clock: Clock) {
+  constructor(events: CallEvents, speech: Pick<CallSpeech, 'expect'>, clock: Clock) {
+    this.#speech = speech;
     this.#clock = clock;
     events.on('speechStarted', ({ call, start }) => {
       this.#turns.get(call.callId)?.onSpeechStarted(start.id);
@@ -172,6 +189,7 @@ export class TurnListener {
     return new Promise((resolve, reject) => {
       const turn = new Turn(call, question, { clock: this.#clock, resolve, reject });
       this.#turns.set(callId, turn);
+      this.#speech.expect(callId, question.expected, stopped);
       stopped.addEventListener('abort', () => {
         this.#turns.delete(callId);
         turn.stop();

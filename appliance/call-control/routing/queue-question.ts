@@ -1,6 +1,6 @@
 /**
  * Asks a queued caller whether it is an emergency, as an IVR flow does. The caller keeps the place in the queue, and an
- * agent who answers in the meantime takes over the question.
+ * agent who answers in the meantime takes over the question. It also asks about a move that the caller may have asked for.
  */
 import type { Clock } from '#cluster/base/clock.js';
 import { URGENCY_KEYS } from '#cluster/rules/triage/model/urgency-answer.js';
@@ -15,7 +15,7 @@ export interface QueueQuestionOptions {
   /** Active calls, keyed by call ID. */
   readonly running: () => ReadonlyMap<string, CallSession>;
   readonly triggers: Pick<Triggers, 'dismissAlert' | 'trigger'>;
-  readonly prompts: Pick<PromptResolver, 'spoken'>;
+  readonly prompts: Pick<PromptResolver, 'say' | 'spoken'>;
   readonly clock: Clock;
 }
 
@@ -23,6 +23,8 @@ export interface QueueQuestionOptions {
 const ANSWER_MS = 30_000;
 /** An adopted call can play an announcement only once its music on hold has resumed. */
 const REPEAT_AFTER_MS = 1000;
+/** The prompt `ivrIfSo` names this key. */
+const OFFER_KEY = '2';
 
 function isQueued({ name, queuePosition, answeredWallMs }: CallState): boolean {
   return name === 'waiting' && queuePosition !== undefined && answeredWallMs === undefined;
@@ -42,6 +44,8 @@ export class QueueQuestion {
   readonly #correctableUntilMs = new WeakMap<CallSession, number>();
   /** The calls that have heard the question again after a denial. */
   readonly #repeated = new WeakSet<CallSession>();
+  /** The move that each caller has been asked about. A takeover loses it, and the caller then stays in the queue. */
+  readonly #offers = new WeakMap<CallSession, { readonly untilMs: number; readonly move: () => void }>();
 
   constructor(options: QueueQuestionOptions) {
     this.#options = options;
@@ -58,6 +62,7 @@ export class QueueQuestion {
     const { running, prompts, clock } = this.#options;
     const call = running().get(callId);
     if (call === undefined || !isQueuedUnsure(call.state)) return;
+    this.#offers.delete(call);
     call.apply({ kind: 'keywordsChanged', changes: { isAskedInQueue: true } });
     call.announce(prompts.spoken('ivrIsUrgent'), 'wait');
     const triggerId = call.state.keywords?.alert?.triggerId;
@@ -83,6 +88,31 @@ export class QueueQuestion {
     this.#repeated.add(call);
     this.#correctableUntilMs.set(call, clock.monotonicMs() + ANSWER_MS);
     call.announce(prompts.spoken('ivrIsUrgent'), 'wait');
+  }
+
+  /** @param name What the caller may have asked for, in Chinese. */
+  offerMove(call: CallSession, name: string, move: () => void): void {
+    const { prompts, clock } = this.#options;
+    // The same key answers the question about an emergency.
+    if (owesAnswer(call.state)) return;
+    this.#offers.set(call, { untilMs: clock.monotonicMs() + ANSWER_MS, move });
+    const question = [
+      { kind: 'prompt', id: 'ivrMayMean' },
+      { kind: 'text', text: name },
+      { kind: 'prompt', id: 'ivrIfSo' },
+    ] as const;
+    call.announce(prompts.say(question, 'zh'), 'wait');
+  }
+
+  /** @returns false unless the key accepts an open offer. */
+  takeOffer(callId: string, key: string): boolean {
+    const call = this.#options.running().get(callId);
+    const offer = call && this.#offers.get(call);
+    if (call === undefined || offer === undefined || key !== OFFER_KEY) return false;
+    this.#offers.delete(call);
+    if (this.#options.clock.monotonicMs() >= offer.untilMs) return false;
+    offer.move();
+    return true;
   }
 
   /** @returns false if the key is no answer, so that the DTMF rules apply to it. */

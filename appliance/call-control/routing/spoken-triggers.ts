@@ -7,7 +7,8 @@
 import type { Log } from '#cluster/base/log.js';
 import type { Utterance } from '#cluster/contracts/speech.js';
 import type { Intent } from '#cluster/rules/triage/model/classify.js';
-import { EMERGENCY_PHRASES } from '#cluster/rules/triage/model/default-phrases.js';
+import { listBiased, wordsOf } from '#cluster/rules/speech/model/heard.js';
+import { findSpokenKey } from '#cluster/rules/speech/model/spoken-keys.js';
 import type { FlowEvent } from '#cluster/rules/flows/model/run-types.js';
 import type { Triage } from '#cluster/rules/triage/model/triage-types.js';
 import {
@@ -20,6 +21,7 @@ import type { CallSession } from '../calls/call-session.js';
 import type { CallState } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import { emergencyIntentOf, type SpeechInput } from './model/decide-trigger.js';
+import { judgeHeard, type Judged } from './model/judge-heard.js';
 import type { KeywordRule } from './model/routing-types.js';
 import type { QueueQuestion } from './queue-question.js';
 import type { TriageCases } from './triage-cases.js';
@@ -31,7 +33,7 @@ export interface SpokenTriggersOptions {
   readonly running: () => ReadonlyMap<string, CallSession>;
   readonly triggers: Pick<
     Triggers,
-    'alert' | 'findRaised' | 'noteIntent' | 'record' | 'triage' | 'trigger' | 'understand'
+    'alert' | 'findRaised' | 'noteIntent' | 'onDtmf' | 'record' | 'triage' | 'trigger' | 'understand'
   >;
   readonly cases: TriageCases;
   readonly queueQuestion: QueueQuestion;
@@ -49,24 +51,8 @@ const RANKS = { routine: 0, unsure: 1, emergency: 2 } as const;
 const HANDLED_MAX = 50;
 /** Marks an unsure verdict among the handled phrases, so that it does not suppress a later sure one. */
 const UNSURE = '?';
-
-/** Leaves room for the hospital's clinics and doctors. */
-const HOTWORDS_MAX = 200;
-
-const RECOMMENDED = new Set(EMERGENCY_PHRASES.keywords);
-
-/** Returns the Chinese phrases that act without the caller being asked: the hospital's own first, then emergencies. */
-export function hotwordsOf(rules: readonly KeywordRule[]): readonly string[] {
-  const emergencies = rules.filter(({ action }) => action.kind === 'emergency');
-  const unasked = new Set([
-    ...emergencies,
-    ...rules.filter(({ isOnlyWhenAsked }) => isOnlyWhenAsked !== true),
-  ]);
-  const phrases = [...unasked]
-    .flatMap(({ keywords }) => keywords)
-    .sort((a, b) => Number(RECOMMENDED.has(a)) - Number(RECOMMENDED.has(b)));
-  return phrases.filter((phrase) => /^\p{Script=Han}+$/u.test(phrase)).slice(0, HOTWORDS_MAX);
-}
+/** Marks a route that the caller has been asked about. */
+const OFFERED = '>';
 
 function placeOf({ name, application }: CallState): SpeechInput['place'] {
   if (application !== undefined) return 'ivr';
@@ -77,9 +63,12 @@ function isHandled({ keywords }: CallState, phrase: string): boolean {
   return keywords?.handled?.includes(phrase) === true;
 }
 
-interface Judged {
-  readonly text: string;
-  readonly found: Triage<KeywordRule>;
+/** A move never overrides a choice that a key, an earlier phrase or an agent has made. */
+function mayMove(call: CallState, { rule: { action }, phrase }: Intent<KeywordRule>): boolean {
+  const { name, queuePosition, answeredWallMs } = call;
+  if (name !== 'waiting' || queuePosition === undefined || answeredWallMs !== undefined) return false;
+  if (queuePosition.movedFrom !== undefined || isHandled(call, phrase)) return false;
+  return action.kind !== 'department' || action.departmentId !== queuePosition.departmentId;
 }
 
 export class SpokenTriggers {
@@ -94,7 +83,8 @@ export class SpokenTriggers {
     options.events.on('utterance', ({ call, utterance }) => {
       // An agent's questions contain the same phrases. A seat that waits in a queue is a caller.
       const isCaller = utterance.speaker === 'caller' || utterance.priority === 'waiting';
-      if (isCaller && utterance.text !== '' && !isUrgent(call)) this.#onUtterance(call, utterance);
+      const hasWords = utterance.text !== '' || listBiased(utterance).length > 0;
+      if (isCaller && hasWords && !isUrgent(call)) this.#onUtterance(call, utterance);
     });
     // A caller who hangs up or leaves a message has not answered whether it is an emergency.
     options.events.on('ended', ({ call }) => {
@@ -108,18 +98,32 @@ export class SpokenTriggers {
     const { callId } = state;
     const { text } = utterance;
     const call = running().get(callId);
-    const alone = { text, found: triggers.triage(text) };
+    const alone = judgeHeard(utterance, utterance.priority === 'waiting', (words) => triggers.triage(words));
     const judged = (call && this.#findJoined(call, utterance, alone)) ?? alone;
     const { intents, isEmergency } = judged.found;
     if (call !== undefined) for (const intent of intents) triggers.noteIntent(call, intent);
-    const answer = isEmergency ? undefined : findUrgencyAnswer(text);
-    if (answer !== undefined) {
-      reportToIvr(callId, { kind: 'replied', answer });
-      queueQuestion.answer(callId, URGENCY_KEYS[answer]);
-    }
+    const key = findSpokenKey(text);
+    const answer = isEmergency ? undefined : findUrgencyAnswer(key ?? text);
+    const year = new Date(utterance.startWallMs).getUTCFullYear();
+    if (!isEmergency && text !== '') reportToIvr(callId, { kind: 'replied', answer, text, year });
+    const isTaken =
+      (key !== undefined && queueQuestion.takeOffer(callId, key)) ||
+      (answer !== undefined && queueQuestion.answer(callId, URGENCY_KEYS[answer]));
+    // A key of the queue may end the call for a callback, so a bare numeral is not enough.
+    if (
+      !isTaken &&
+      call !== undefined &&
+      key !== undefined &&
+      text.includes('按') &&
+      judged.found.verdict === 'routine' &&
+      placeOf(call.state) === 'queue'
+    )
+      triggers.onDtmf(call, utterance.legId, key);
     // "Not urgent" contains an alarming word.
     if (answer === 'no') return;
     this.#onVerdict(state, utterance, judged);
+    if (call !== undefined && judged.possibleRoute !== undefined)
+      this.#offer(call, utterance, judged.possibleRoute);
     if (call !== undefined && judged.found.verdict === 'routine' && mayRetractDenial(text))
       this.#onRetraction(call, judged);
     if (call !== undefined && !isUrgent(call.state)) queueQuestion.offerCorrection(call);
@@ -154,7 +158,7 @@ export class SpokenTriggers {
     return gain > 0 || (gain === 0 && hasSplitPhrase) ? { text, found } : undefined;
   }
 
-  #onVerdict(state: CallState, { priority }: Utterance, { text, found }: Judged): void {
+  #onVerdict(state: CallState, { priority, asExpected }: Utterance, { text, found }: Judged): void {
     const { running, triggers, cases } = this.#options;
     const call = running().get(state.callId);
     if (found.verdict === 'routine') return;
@@ -167,7 +171,7 @@ export class SpokenTriggers {
       if (state.recording?.state !== 'paused') cases.note(call, text, true);
       const input = { kind: 'speech', place: placeOf(call.state), ...emergencyIntentOf(found) } as const;
       if (found.isEmergency) this.#onEmergency(call, input, found);
-      else this.#onUnsure(call, input, { text, found });
+      else this.#onUnsure(call, input, { text, found }, asExpected);
     }
   }
 
@@ -188,7 +192,7 @@ export class SpokenTriggers {
   }
 
   /** A waiting caller who has denied an emergency is asked again only about other words. An agent gets one hint for each category. */
-  #onUnsure(call: CallSession, input: SpeechInput, { text, found }: Judged): void {
+  #onUnsure(call: CallSession, input: SpeechInput, { text, found }: Judged, asExpected?: string): void {
     const { triggers, queueQuestion, reportToIvr } = this.#options;
     const isWaiting = input.place !== 'conversation';
     const mark = isWaiting ? UNSURE : `${UNSURE}${input.phrase}`;
@@ -199,7 +203,7 @@ export class SpokenTriggers {
     this.#markHandled(call, mark);
     triggers.alert(call, input, found);
     if (input.place === 'queue') queueQuestion.ask(call.state.callId);
-    else reportToIvr(call.state.callId, { kind: 'unsure', text });
+    else reportToIvr(call.state.callId, { kind: 'unsure', ...wordsOf({ text, asExpected }) });
   }
 
   /** A waiting caller who has denied an emergency and then takes it back is asked once more. */
@@ -224,15 +228,31 @@ export class SpokenTriggers {
       triggers.record(callId, { kind: 'speech', place: placeOf(call.state), ...intent }, 'nothing');
   }
 
-  /** Never overrides a choice that a key, an earlier phrase or an agent has made. */
+  /** Asks about each route once. */
+  #offer(call: CallSession, utterance: Utterance, intent: Intent<KeywordRule>): void {
+    const { reportToIvr, queueQuestion } = this.#options;
+    const { id, names, action } = intent.rule;
+    const mark = `${OFFERED}${id}`;
+    if (action.kind === 'emergency' || isHandled(call.state, mark)) return;
+    if (
+      placeOf(call.state) !== 'ivr' &&
+      (intent.rule.isOnlyWhenAsked === true || !mayMove(call.state, intent))
+    )
+      return;
+    this.#markHandled(call, mark);
+    const name = names?.zh ?? intent.phrase;
+    if (placeOf(call.state) === 'ivr')
+      reportToIvr(call.state.callId, { kind: 'mayMean', route: { id, action, name }, ...wordsOf(utterance) });
+    else
+      queueQuestion.offerMove(call, name, () => {
+        this.#move(call, intent);
+      });
+  }
+
   #move(call: CallSession, intent: Intent<KeywordRule>): void {
-    const { callId, name, queuePosition, answeredWallMs } = call.state;
-    const { action } = intent.rule;
-    if (name !== 'waiting' || queuePosition === undefined || answeredWallMs !== undefined) return;
-    if (queuePosition.movedFrom !== undefined || isHandled(call.state, intent.phrase)) return;
-    if (action.kind === 'department' && action.departmentId === queuePosition.departmentId) return;
+    if (!mayMove(call.state, intent)) return;
     this.#markHandled(call, intent.phrase);
-    this.#options.triggers.trigger(callId, { kind: 'speech', place: 'queue', ...intent });
+    this.#options.triggers.trigger(call.state.callId, { kind: 'speech', place: 'queue', ...intent });
   }
 
   #markHandled(call: CallSession, phrase: string): void {

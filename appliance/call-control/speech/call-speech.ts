@@ -13,7 +13,6 @@ import type { CallRegistry } from '../calls/call-registry.js';
 import { connectedLegs } from '../calls/model/call-media.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { RtpEndpoint } from '../ports/tap-port.js';
-import type { Hotwords } from './hotwords.js';
 
 /** The connection to this node's speech process. */
 export interface SpeechAccess {
@@ -29,7 +28,7 @@ export interface CallSpeechOptions {
   readonly access: SpeechAccess | undefined;
   readonly events: CallEventEmitter;
   readonly calls: Pick<CallRegistry, 'sessions' | 'states'>;
-  readonly hotwords: Hotwords;
+  readonly keywords: () => readonly string[];
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -40,7 +39,7 @@ const RETRY_MS = 1000;
 /** How long the last words of a call that has ended are still published. */
 const ENDED_KEPT_MS = 15_000;
 
-function streamsOf(call: CallState): readonly SpeechStream[] {
+function streamsOf(call: CallState, expected?: readonly string[]): readonly SpeechStream[] {
   const isConnected = connectedLegs(call).length > 0;
   const streams = call.name === 'ended' ? [] : (call.tapStreams ?? []);
   return streams
@@ -48,7 +47,8 @@ function streamsOf(call: CallState): readonly SpeechStream[] {
     .map(({ legId, source }) => {
       const leg = legId === call.caller.legId ? call.caller : call.other;
       const speaker = leg?.party.kind === 'seat' ? 'agent' : 'caller';
-      return { callId: call.callId, legId, speaker, priority: isConnected ? speaker : 'waiting', ...source };
+      const priority = isConnected ? speaker : 'waiting';
+      return { callId: call.callId, legId, speaker, priority, ...source, ...(expected && { expected }) };
     });
 }
 
@@ -58,10 +58,12 @@ export class CallSpeech {
   readonly #ended = new Map<string, CallState>();
   /** The streams of each call that has any, as JSON, keyed by call ID. */
   readonly #described = new Map<string, string>();
+  /** The replies that each open question expects, keyed by call ID. */
+  readonly #expected = new Map<string, readonly string[]>();
   #report: ControlStatus['speech'];
   #cursor: string | undefined;
-  /** The hotwords that the speech process has, joined. Undefined if it may lack them or the streams. */
-  #syncedHotwords: string | undefined;
+  /** The keywords that the speech process has, joined. Undefined if it may lack them or the streams. */
+  #syncedKeywords: string | undefined;
   #running: Promise<void> = Promise.resolve();
   #next: Promise<void> | undefined;
   #timer: Timer | undefined;
@@ -92,6 +94,17 @@ export class CallSpeech {
   /** Undefined while speech is not enabled on this node. */
   get report(): ControlStatus['speech'] {
     return this.#report;
+  }
+
+  /** Tells the recogniser which replies a call's question expects, until `stopped`. None may be a yes. */
+  expect(callId: string, replies: readonly string[], stopped: AbortSignal): void {
+    if (this.#report === undefined || replies.length === 0) return;
+    this.#expected.set(callId, replies);
+    void this.#sync();
+    stopped.addEventListener('abort', () => {
+      this.#expected.delete(callId);
+      void this.#sync();
+    });
   }
 
   start(): void {
@@ -125,8 +138,8 @@ export class CallSpeech {
       const isSameProcess = status.startedWallMs === this.#report?.status?.startedWallMs;
       this.#cursor = cursor;
       this.#report = { status };
-      if (!isSameProcess) this.#syncedHotwords = undefined;
-      if (this.#syncedHotwords !== this.#options.hotwords.list().join()) void this.#sync();
+      if (!isSameProcess) this.#syncedKeywords = undefined;
+      if (this.#syncedKeywords !== this.#options.keywords().join()) void this.#sync();
       for (const event of events) this.#publish(event);
       return 0;
     } catch (error) {
@@ -165,8 +178,6 @@ export class CallSpeech {
     const described = JSON.stringify(streamsOf(call));
     if (described === (this.#described.get(call.callId) ?? '[]')) return;
     this.#described.set(call.callId, described);
-    // New words are sent after the next event, which is at the latest the start of the caller's speech.
-    void this.#options.hotwords.refresh();
     void this.#sync();
   }
 
@@ -183,12 +194,13 @@ export class CallSpeech {
   async #send(): Promise<void> {
     const { access, calls } = this.#options;
     try {
-      const hotwords = this.#options.hotwords.list();
-      const isNew = hotwords.join() !== this.#syncedHotwords;
-      this.#syncedHotwords = hotwords.join();
-      await access?.sync({ streams: calls.states.flatMap(streamsOf), ...(isNew && { hotwords }) });
+      const keywords = this.#options.keywords();
+      const isNew = keywords.join() !== this.#syncedKeywords;
+      this.#syncedKeywords = keywords.join();
+      const streams = calls.states.flatMap((call) => streamsOf(call, this.#expected.get(call.callId)));
+      await access?.sync({ streams, ...(isNew && { keywords }) });
     } catch (error) {
-      this.#syncedHotwords = undefined;
+      this.#syncedKeywords = undefined;
       this.#noteFailure(error);
     }
   }

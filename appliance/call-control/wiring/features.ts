@@ -18,12 +18,12 @@ import { VoicemailRecorder } from '../recording/voicemail-recorder.js';
 import { localTimeOf } from '../routing/local-time.js';
 import { QueueQuestion } from '../routing/queue-question.js';
 import { RequestSorter } from '../routing/request-sorter.js';
-import { hotwordsOf, SpokenTriggers } from '../routing/spoken-triggers.js';
+import { SpokenTriggers } from '../routing/spoken-triggers.js';
 import { TriageCases } from '../routing/triage-cases.js';
 import { Triggers } from '../routing/triggers.js';
 import { DemoPhone } from '../speech/demo-phone.js';
-import { Hotwords } from '../speech/hotwords.js';
 import { CallSpeech } from '../speech/call-speech.js';
+import { listKeywords } from '../speech/keywords.js';
 import { Transcripts } from '../transcripts/transcripts.js';
 import type { CallControlOptions, Parts, Later } from './parts.js';
 
@@ -281,8 +281,8 @@ export function wireIvr(
     triggers,
     flows,
     selfService: new SelfService(options.selfService, log),
-    assistant: new AssistantTurns(options.selfService, events, log),
-    turns: new TurnListener(events, clock),
+    assistant: new AssistantTurns(options.selfService, events, clock, log),
+    turns: new TurnListener(events, speech, clock),
     demoPhone,
     destinations,
     voicemail,
@@ -343,9 +343,9 @@ export function wireRecording(
 
 /** Creates the link to speech recognition. */
 export function wireSpeech(
-  { speech: access, selfService, clock, log }: CallControlOptions,
+  { speech: access, clock, log }: CallControlOptions,
   { events, calls, dialPlan }: Pick<Parts, 'events' | 'calls' | 'dialPlan'>,
 ): Pick<Parts, 'speech'> {
-  const hotwords = new Hotwords(() => hotwordsOf(dialPlan.routing.keywords), selfService, clock);
-  return { speech: new CallSpeech({ access, events, calls, hotwords, clock, log }) };
+  const keywords = () => listKeywords(dialPlan.routing.keywords);
+  return { speech: new CallSpeech({ access, events, calls, keywords, clock, log }) };
 }

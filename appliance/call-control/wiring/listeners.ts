@@ -54,7 +54,9 @@ export function subscribeToCallEvents(
   });
   events.on('dtmf', ({ legId, digit }) => {
     const session = legs.findCall(legId);
-    if (session !== undefined && !queueQuestion.answer(session.state.callId, digit))
+    if (session === undefined) return;
+    const { callId } = session.state;
+    if (!queueQuestion.takeOffer(callId, digit) && !queueQuestion.answer(callId, digit))
       triggers.onDtmf(session, legId, digit);
   });
 

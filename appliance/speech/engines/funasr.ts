@@ -49,7 +49,7 @@ function sendUtterance(socket: WebSocket, samples: Float32Array, hotwords: reado
 
 export function openFunAsr({ url, ca }: FunAsrSetting, clock: Clock): Recogniser {
   const options = { maxPayload: RESULT_BYTES_MAX, perMessageDeflate: false, ca };
-  const recognise: Recogniser['recognise'] = (samples, hotwords) => {
+  const transcribe = (samples: Float32Array, hotwords: readonly string[]): Promise<string> => {
     const socket = new WebSocket(url, options);
     let timer: Timer | undefined;
     let heard = '';
@@ -76,5 +76,14 @@ export function openFunAsr({ url, ca }: FunAsrSetting, clock: Clock): Recogniser
       socket.terminate();
     });
   };
-  return { concurrency: CONCURRENCY, recognise };
+  return {
+    concurrency: CONCURRENCY,
+    async recognise(samples, { keywords, expected }) {
+      const text = await transcribe(samples, []);
+      const hotwords = [...keywords, ...expected];
+      if (hotwords.length === 0) return { text };
+      const biased = await transcribe(samples, hotwords);
+      return { text, asKeyword: biased, ...(expected.length > 0 && { asExpected: biased }) };
+    },
+  };
 }

@@ -21,7 +21,7 @@ async function openSenseVoice(folder: string, concurrency: number): Promise<Reco
     async recognise(samples) {
       const stream = recognizer.createStream();
       stream.acceptWaveform({ sampleRate: RECOGNISER_RATE, samples });
-      return (await recognizer.decodeAsync(stream)).text;
+      return { text: (await recognizer.decodeAsync(stream)).text };
     },
   };
 }

@@ -8,7 +8,7 @@ import type { RecogniserSetting } from '#firmware-config/load/recogniser-setting
 import { upsample } from '../model/signal.js';
 import { openFunAsr } from './funasr.js';
 import { openLocalModel } from './local-model.js';
-import type { Recogniser } from './recogniser.js';
+import { NO_BIAS, type Recogniser } from './recogniser.js';
 
 /** The known clip is this built-in prompt. */
 const KNOWN_PROMPT = 'greeting';
@@ -26,7 +26,7 @@ export async function openRecogniser(setting: RecogniserSetting, clock: Clock): 
 export async function proveRecogniser(recogniser: Recogniser, prompts: string): Promise<string> {
   const wav = await readFile(`${prompts}/zh-CN/${KNOWN_PROMPT}.wav`);
   const samples = Float32Array.from(wav.subarray(HEAD_BYTES), (byte) => decodeALaw(byte) / 32_768);
-  const heard = await recogniser.recognise(upsample(samples), []);
+  const { text: heard } = await recogniser.recognise(upsample(samples), NO_BIAS);
   const text = PROMPTS[KNOWN_PROMPT]?.zh ?? '';
   const characters = text.match(/\p{Script=Han}/gu) ?? [];
   const share = characters.filter((character) => heard.includes(character)).length / characters.length;

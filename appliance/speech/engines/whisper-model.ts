@@ -3,8 +3,9 @@ import { createReadStream } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { text } from 'node:stream/consumers';
 import { InferenceSession, Tensor } from 'onnxruntime-node';
-import { HotwordBias, indexOfMax } from '../model/hotword-bias.js';
+import { HotwordBias } from '../model/hotword-bias.js';
 import { logMel } from '../model/log-mel.js';
+import { findPlausible, isMostlyReplies, transcribe, type Decoder } from '../model/whisper-search.js';
 import type { Recogniser } from './recogniser.js';
 
 export interface WhisperOptions {
@@ -22,6 +23,11 @@ const TOKENS_MAX = 64;
  * probability. Noise and music score up to 0.02, and most single words on a noisy line above 0.5.
  */
 const MANDARIN_MIN = 0.2;
+/** One real word in five is below that. So a question with at most this many replies takes one of them from any sound. */
+const FEW_REPLIES = 24;
+/** A prompt of 25 keywords found fewer spoken emergencies than one of five, and costs more time. */
+const PROMPTED_KEYWORDS = 7;
+const BIASES_MAX = 16;
 const METADATA_BYTES = 1024;
 
 /** The runtime does not expose a model's metadata. It ends the file: each key is followed by a tag, a length and the value. */
@@ -75,45 +81,50 @@ export async function loadWhisper({ folder, threads }: WhisperOptions): Promise<
   const decode = await openGraph(`${folder}/decoder.onnx`, threads);
   const encode = await openGraph(`${folder}/encoder.onnx`, threads);
   const emptyCache = new Tensor(new Float32Array(layers * width), [layers, 1, 1, width]);
-  /** Returns a function that appends tokens to a new transcript, and returns the logits of the next token. */
-  const openTranscript = (audio: readonly Tensor[]): ((ids: readonly number[]) => Promise<Float32Array>) => {
-    let caches: readonly Tensor[] = [emptyCache, emptyCache];
-    let offset = 0;
-    return async (ids) => {
-      const [output, ...extended] = await decode([
-        new Tensor('int64', ids, [1, ids.length]),
-        ...caches,
-        ...audio,
-        new Tensor('int64', [offset]),
-      ]);
-      caches = extended;
-      offset += ids.length;
-      const logits = output?.data as Float32Array;
-      return logits.subarray(-tokens.length);
-    };
+  const ids = new Map(tokens.map((token, id) => [token, id]));
+  const neutral = new HotwordBias(ids, []);
+  /** Keyed by the joined words. */
+  const biases = new Map<string, HotwordBias>();
+  const biasOf = (words: readonly string[], promptedMax?: number): HotwordBias => {
+    const bias = biases.get(words.join()) ?? new HotwordBias(ids, words, promptedMax);
+    if (biases.size >= BIASES_MAX) biases.clear();
+    biases.set(words.join(), bias);
+    return bias;
   };
-  const neutral = new HotwordBias(tokens, []);
-  let favoured = { key: '', bias: neutral };
-  return async (samples, hotwords) => {
-    const key = hotwords.join();
-    if (key !== '' && key !== favoured.key) favoured = { key, bias: new HotwordBias(tokens, hotwords) };
+  return async (samples, { keywords, expected }) => {
     const mel = logMel(samples, bands, SILENT_FRAMES);
     const frames = mel.length / bands;
     const audio = await encode([new Tensor(mel, [1, bands, frames])]);
-    const isFavoured = key !== '' && isMandarin(await openTranscript(audio)(metadata('sot')), tokens);
-    const bias = isFavoured ? favoured.bias : neutral;
-    const append = openTranscript(audio);
-    // The first token opens the prompt.
-    let next = start.toSpliced(1, 0, ...bias.prompt);
-    let written = '';
-    for (let count = 0; count < Math.min(TOKENS_MAX, frames * TOKENS_PER_FRAME); count += 1) {
-      const logits = await append(next);
-      // A bonus must not add words after the end of the speech.
-      if (tokens[indexOfMax(logits)] === '<|endoftext|>') break;
-      const id = bias.choose(logits, written);
-      written += tokens[id] ?? '';
-      next = [id];
-    }
-    return Buffer.from(written, 'latin1').toString();
+    const decoder: Decoder<readonly Tensor[]> = {
+      tokens,
+      start,
+      tokensMax: Math.min(TOKENS_MAX, frames * TOKENS_PER_FRAME),
+      async run(added, offset = 0, caches = [emptyCache, emptyCache]) {
+        const [output, ...cache] = await decode([
+          new Tensor('int64', added, [1, added.length]),
+          ...caches,
+          ...audio,
+          new Tensor('int64', [offset]),
+        ]);
+        const logits = output?.data as Float32Array;
+        return { cache, logitsAt: (at) => logits.subarray(at * tokens.length, (at + 1) * tokens.length) };
+      },
+    };
+    const plain = await transcribe(decoder, neutral);
+    const { text } = plain;
+    if (keywords.length + expected.length === 0) return { text };
+    const isSpeech = isMandarin((await decoder.run(metadata('sot'))).logitsAt(0), tokens);
+    const asKeyword =
+      isSpeech && keywords.length > 0
+        ? await findPlausible(decoder, biasOf(keywords, PROMPTED_KEYWORDS), plain)
+        : undefined;
+    // The prompt can only spoil a plain transcript that is a reply already.
+    const isNeeded = expected.length > FEW_REPLIES ? isSpeech : !isMostlyReplies(text, expected);
+    if (expected.length === 0 || !isNeeded) return { text, asKeyword };
+    const { text: asExpected } = await transcribe(decoder, biasOf(expected), plain.ids, expected);
+    const isHarmless =
+      expected.includes(asExpected.replace(/[,。]$/, '')) &&
+      !keywords.some((one) => asExpected.includes(one));
+    return { text, asKeyword, asExpected: isSpeech || isHarmless ? asExpected : undefined };
   };
 }

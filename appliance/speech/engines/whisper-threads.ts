@@ -2,19 +2,20 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { Converter } from 'opencc-js/t2cn';
+import { mapHeard, type Heard } from '#cluster/rules/speech/model/heard.js';
 import { plainNumerals, removeRepetitions } from '../model/clean-text.js';
-import type { Recogniser } from './recogniser.js';
+import type { Bias, Recogniser } from './recogniser.js';
 import type { WhisperOptions } from './whisper-model.js';
 
 /** Whisper sometimes writes its prompt (ops/speech/convert-whisper.ts) for a sound that it does not understand. */
 const COPIED_PROMPT = /^(?:以下|这句话|这些)是普通话(?:的句子)?。?/;
 
 /** An idle worker does not keep the process alive. */
-async function receive(worker: Worker): Promise<string> {
+async function receive(worker: Worker): Promise<Heard> {
   worker.ref();
-  const [text] = (await once(worker, 'message')) as [string];
+  const [heard] = (await once(worker, 'message')) as [Heard];
   worker.unref();
-  return text;
+  return heard;
 }
 
 class WhisperThread {
@@ -40,12 +41,12 @@ class WhisperThread {
     return worker;
   }
 
-  recognise(samples: Float32Array, hotwords: readonly string[]): Promise<string> {
+  recognise(samples: Float32Array, bias: Bias): Promise<Heard> {
     this.load += 1;
     const result = this.#last
       .then(async () => {
         const worker = this.#worker ?? (await this.start());
-        worker.postMessage([samples, hotwords]);
+        worker.postMessage([samples, bias]);
         return receive(worker);
       })
       .finally(() => {
@@ -68,9 +69,11 @@ export async function openWhisper(options: WhisperOptions): Promise<Recogniser> 
   const simplify = (Converter as (locales: object) => (text: string) => string)({ from: 't', to: 'cn' });
   return {
     concurrency: 1,
-    async recognise(samples, hotwords) {
-      const text = await (main.load > reserve.load ? reserve : main).recognise(samples, hotwords);
-      return plainNumerals(simplify(removeRepetitions(text))).replace(COPIED_PROMPT, '');
+    async recognise(samples, bias) {
+      const heard = await (main.load > reserve.load ? reserve : main).recognise(samples, bias);
+      return mapHeard(heard, (text) =>
+        plainNumerals(simplify(removeRepetitions(text))).replace(COPIED_PROMPT, ''),
+      );
     },
   };
 }

@@ -10,7 +10,7 @@ const PROMPT_TOKENS_MAX = 110;
 const BONUS = { first: 1.5, further: 4.5 };
 const CHARACTER_BYTES = 3;
 
-const bytesOf = (text: string): string => Buffer.from(text).toString('latin1');
+export const bytesOf = (text: string): string => Buffer.from(text).toString('latin1');
 
 export function indexOfMax(scores: Float32Array): number {
   return scores.indexOf(scores.reduce((best, score) => Math.max(best, score)));
@@ -24,15 +24,15 @@ export class HotwordBias {
   readonly #continuations = new Map<string, Set<number>>();
 
   /**
-   * @param tokens Indexed by token ID.
+   * @param ids The ID of each token.
    * @param hotwords The most important first.
    */
-  constructor(tokens: readonly string[], hotwords: readonly string[]) {
-    this.#ids = new Map(tokens.map((token, id) => [token, id]));
-    for (const word of hotwords) {
-      const ids = this.#spell(bytesOf(word + (this.prompt.length === 0 ? '。' : ','))) ?? [];
-      if (this.prompt.length + ids.length > PROMPT_TOKENS_MAX) break;
-      this.prompt.unshift(...ids);
+  constructor(ids: ReadonlyMap<string, number>, hotwords: readonly string[], promptedMax = Infinity) {
+    this.#ids = ids;
+    for (const word of hotwords.slice(0, promptedMax)) {
+      const spelt = this.#spell(bytesOf(word + (this.prompt.length === 0 ? '。' : ','))) ?? [];
+      if (this.prompt.length + spelt.length > PROMPT_TOKENS_MAX) break;
+      this.prompt.unshift(...spelt);
     }
     for (const word of hotwords.map(bytesOf))
       for (let from = 0; from < word.length; from += 1) {
@@ -42,12 +42,17 @@ export class HotwordBias {
       }
   }
 
+  /** Returns the IDs of the tokens that continue this beginning of a hotword. */
+  listNext(begun: string): Iterable<number> {
+    return this.#continuations.get(begun) ?? [];
+  }
+
   /** Returns the ID of the token that follows `written`. Only the longest beginning counts, so 胸口 does not lead to 口腔科. */
   choose(logits: Float32Array, written: string): number {
     const scores = logits.slice();
     let begun = written;
     while (begun !== '' && !this.#continuations.has(begun)) begun = begun.slice(1);
-    for (const id of this.#continuations.get(begun) ?? [])
+    for (const id of this.listNext(begun))
       scores[id] = (logits[id] ?? 0) + (begun.length < CHARACTER_BYTES ? BONUS.first : BONUS.further);
     return indexOfMax(scores);
   }

@@ -655,8 +655,26 @@ export const SECTIONS: readonly Section[] = [
       {
         source: 'voice',
         metric: 'completedShare',
-        what: 'Share of synthetic callers who book by voice',
-        atLeast: { median: 0.7 },
+        what: 'Share of synthetic callers who book, with a key when asked',
+        atLeast: { median: 0.85 },
+      },
+      {
+        source: 'voice',
+        metric: 'voiceOnlyShare',
+        what: 'Share who book by voice alone',
+        atLeast: { median: 0.6 },
+      },
+      {
+        source: 'voice',
+        metric: 'realWordShare',
+        what: 'Share of real words that are right among twelve choices',
+        atLeast: { median: 0.75 },
+      },
+      {
+        source: 'voice',
+        metric: 'falseEmergencyShare',
+        what: 'Share of bookings and words that ring an emergency seat',
+        atMost: { median: 0 },
       },
       {
         source: 'voice',
@@ -669,7 +687,7 @@ export const SECTIONS: readonly Section[] = [
         metric: 'replyMs',
         what: 'From the end of speech to the reply',
         unit: 'ms',
-        atMost: { p95: 2500 },
+        atMost: { p95: 2000 },
       },
       { source: 'triage', metric: 'triageMs', what: 'Triage of a sentence', unit: 'ms', atMost: { p95: 50 } },
       {

@@ -1,21 +1,31 @@
 /** What the assistant gives the recogniser, and what it makes of the recogniser's errors. */
-import { CallSpeech } from '#appliance/call-control/speech/call-speech.js';
-import { Hotwords } from '#appliance/call-control/speech/hotwords.js';
 import { addDays } from '#cluster/base/calendar.js';
-import { FakeClock } from '#cluster/base/clock.js';
-import { openLog } from '#cluster/base/log.js';
-import type { AssistantContract } from '#cluster/contracts/assistant.js';
-import type { SpeechEvents } from '#cluster/contracts/speech.js';
+import type { Heard } from '#cluster/rules/speech/model/heard.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import { clientOf } from '#test/support/business/business-node.js';
-import { assert, spec } from '#test/support/spec.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { BookingLine } from '#test/support/speech/booking-line.js';
 import { openTestStore } from '#test/support/store/test-store.js';
-import { waitFor } from '#test/support/wait.js';
 
-async function say(line: BookingLine, text: string): Promise<void> {
-  await line.caller.say(text);
+async function say(line: BookingLine, heard: string | Heard): Promise<void> {
+  line.caller.node.played.length = 0;
+  await line.caller.say(heard);
   await line.listen();
+}
+
+async function press(line: BookingLine, key: string): Promise<void> {
+  await line.caller.press(key);
+  await line.listen();
+}
+
+function said({ caller }: BookingLine): string {
+  return caller.node.played.join(' ').replaceAll(/assistant-|(?<!Press)-\d\b/g, '');
+}
+
+/** Returns the key that the open question gives to a choice. */
+function keyOf({ reply }: BookingLine, label: string): string {
+  const at = reply?.choices.findIndex((choice) => JSON.stringify(choice.label).includes(`"${label}"`)) ?? -1;
+  assert.ok(at >= 0, `${label} is not on offer`);
+  return String(at + 2);
 }
 
 spec('misheard replies', { deadlineMs: 90_000 }, (it, before) => {
@@ -43,44 +53,122 @@ spec('misheard replies', { deadlineMs: 90_000 }, (it, before) => {
       assert.is(resultOf(), 'served', 'reports count the call as self-service');
     });
 
-  it("sends the recogniser the HIS's clinics and doctors once, and again after its restart", async (t) => {
-    const { node, caller } = await BookingLine.dial(t, store);
-    const business = clientOf<AssistantContract>(node.business.callMethods);
-    await waitFor('the clinics are known', async () =>
-      (await business('assistantVocabulary', {})).words.includes('郑宏伟'),
-    );
-    const clock = new FakeClock();
-    const hotwords = new Hotwords(() => ['蓝色代码'], business, clock);
-    const sent: (readonly string[])[] = [];
-    let startedWallMs = 1;
-    const access = {
-      isEnabled: () => true,
-      destination: { address: '127.0.0.1', port: 1 },
-      sync: (params: { readonly hotwords?: readonly string[] }) =>
-        Promise.resolve(sent.push(params.hotwords ?? [])),
-      listen: async () => {
-        await clock.sleep(1000);
-        return { cursor: '', events: [], status: { startedWallMs } } as unknown as SpeechEvents;
-      },
-    };
-    const { events, calls } = caller.node.control;
-    new CallSpeech({
-      access,
-      events,
-      calls,
-      hotwords,
-      clock,
-      log: openLog({ name: 'calls', level: 'silent' }),
-    }).start();
-    await clock.advance(3000);
-    await hotwords.refresh();
-    await clock.advance(3000);
-    startedWallMs = 2;
-    await clock.advance(3000);
-    const all = ['胸痛', '蓝色代码', '内分泌科', '郑宏伟'];
-    assert.equal(
-      sent.map((words) => words.filter((word) => all.includes(word))),
-      [all.slice(0, 2), all, all],
-    );
+  async function reach(t: TestContext, ...replies: readonly string[]): Promise<BookingLine> {
+    const line = await BookingLine.dial(t, store);
+    for (const text of replies) await say(line, text);
+    return line;
+  }
+  const reachReadBack = (t: TestContext) => reach(t, '我要挂明天眼科的号', '第二个');
+
+  it('tells the recogniser what each question expects, and nothing at a read-back', async (t) => {
+    const line = await reach(t);
+    const expected = () =>
+      ['骨科', '后天', '十点', '第二个', '刘海燕'].filter((one) => line.caller.expected.includes(one));
+    const lists = [expected()];
+    for (const text of ['我要挂号', '眼科', '明天']) {
+      await say(line, text);
+      lists.push(expected());
+    }
+    await say(line, '十点');
+    assert.equal(lists, [
+      ['骨科', '后天', '刘海燕'],
+      ['骨科'],
+      ['后天'],
+      ['后天', '十点', '第二个', '刘海燕'],
+    ]);
+    assert.equal([line.reply?.next.kind, line.caller.expected], ['confirm', []]);
   });
+
+  it('takes an expected reply for a choice, but never for a yes', async (t) => {
+    const line = await reach(t);
+    await say(line, { text: '不要挂隐测', asExpected: '我要挂眼科' });
+    await say(line, { text: '名片', asExpected: '明天' });
+    await say(line, { text: '牛还验', asExpected: '刘海燕' });
+    assert.match(said(line), /readBackBook.*刘海燕/);
+    await say(line, { text: '不型', asKeyword: '好的', asExpected: '好的' });
+    assert.equal(line.booked, []);
+  });
+
+  it('lets no expected reply end the dialogue, or overrule a request for an agent', async (t) => {
+    const line = await reach(t);
+    await say(line, { text: '砖顾客', asExpected: '帮我转骨科' });
+    assert.equal([line.caller.queued, line.reply?.isMissed], ['', true]);
+    await say(line, { text: '转人工', asExpected: '骨科' });
+    assert.is(line.caller.queued, 'reception');
+  });
+
+  for (const yes of ['科医', '缺人半里'])
+    it(`asks only for the key after ${yes} at a read-back, and books with it`, async (t) => {
+      const line = await reachReadBack(t);
+      await say(line, yes);
+      assert.match(
+        said(line),
+        /^(?:notUnderstood|needsClearAnswer) ivrUseKeys choiceConfirm ivrPress-2 choiceDecline ivrPress-3/,
+      );
+      await say(line, yes);
+      assert.equal([line.booked, line.caller.queued], [[], '']);
+      await press(line, '2');
+      assert.equal(line.booked, [`${addDays(line.today, 1)} 10:00 刘海燕`]);
+    });
+
+  it('gives the whole read-back again if the miss has interrupted it, or the caller asks', async (t) => {
+    const line = await reachReadBack(t);
+    await say(line, '科医');
+    await line.caller.say('再说一遍');
+    await line.caller.wait(1500);
+    assert.is(line.caller.position?.assistant?.phase, 'readingBack');
+    for (const text of ['科医', '按二']) {
+      line.caller.node.played.length = 0;
+      await line.caller.say(text);
+      await line.caller.wait(1500);
+      await line.caller.press('2');
+      assert.equal([line.caller.position?.assistant?.phase, line.booked], ['readingBack', []], text);
+    }
+  });
+
+  for (const opening of ['不要挂隐测', '没有了', '嘿，并且兄弟'])
+    it(`offers the key menu after the opening ${opening}, and books by keys`, async (t) => {
+      const line = await reach(t, opening);
+      assert.match(said(line), /askRequest ivrUseKeys choiceBook ivrPress-2 .*choiceCancel/);
+      await press(line, '2');
+      await say(line, '隐测');
+      for (const label of ['眼科', addDays(line.today, 2), '陈文静', 'choiceConfirm'])
+        await press(line, keyOf(line, label));
+      assert.equal(line.booked, [`${addDays(line.today, 2)} 08:30 陈文静`]);
+    });
+
+  it('offers the clinics by key instead of repeating its question, and an agent after the third miss', async (t) => {
+    const line = await reach(t, '我要预约明天的夜科', '我要预约明天的夜科');
+    assert.match(said(line), /askDepartment ivrUseKeys 心内科 ivrPress-2/);
+    await say(line, '我要预约明天的夜科');
+    assert.is(line.caller.queued, '');
+    await say(line, '我要预约明天的夜科');
+    assert.is(line.caller.queued, 'appointments');
+  });
+
+  for (const [first, yes] of [
+    ['二', '按二'],
+    ['我按2', '二。'],
+  ] as const)
+    it(`takes ${first} for the choice that was announced with that key`, async (t) => {
+      const line = await reach(t, '我要挂明天眼科的号', first, yes);
+      assert.equal(line.booked, [`${addDays(line.today, 1)} 08:30 陈文静`]);
+    });
+
+  for (const [parts, isAccepted] of [
+    [['一九八零年五月十七日'], true],
+    [['八零年', '五月十七号'], true],
+    [['一九八零年五月十一日'], false],
+  ] as const)
+    it(`${isAccepted ? 'accepts' : 'refuses'} the date of birth ${parts.join(' ')}, and saves none of it`, async (t) => {
+      const line = await reach(t);
+      const { caller } = line;
+      for (const text of ['查一下我的预约', '井号键', ...parts]) {
+        await caller.say(text);
+        await caller.listen();
+      }
+      assert.match(said(line), /ivrEnterBirthDate ivrOrSayIt/);
+      assert.is(said(line).includes('noAppointments'), isAccepted, said(line));
+      assert.not.match(caller.published.join(), /八零|1980/);
+    });
 });

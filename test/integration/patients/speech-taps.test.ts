@@ -35,7 +35,7 @@ async function openScene(t: TestContext): Promise<Scene> {
     processId: 'test',
     engine: 'local',
     model: 'test',
-    open: () => Promise.resolve({ concurrency: 1, recognise: () => Promise.resolve('你好') }),
+    open: () => Promise.resolve({ concurrency: 1, recognise: () => Promise.resolve({ text: '你好' }) }),
     prove: () => Promise.resolve(),
     voiceModel: LEVEL_MODEL,
     echoes: new EchoFilter(() => undefined),

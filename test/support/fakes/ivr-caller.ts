@@ -5,6 +5,7 @@ import { FakeClock } from '#cluster/base/clock.js';
 import { createClient } from '#cluster/base/contract.js';
 import { HOSPITAL_FLOW } from '#cluster/rules/flows/model/hospital-flow.js';
 import type { FlowState } from '#cluster/rules/flows/model/run-types.js';
+import type { Heard } from '#cluster/rules/speech/model/heard.js';
 import { FakeCallNode } from './fake-call-node.js';
 
 /** Answers a request of call control to the business process. */
@@ -18,6 +19,8 @@ export class IvrCaller {
   /** Every state of the call that live state would hold, as JSON. */
   readonly published: string[] = [];
   node: FakeCallNode;
+  /** What the recogniser has been told to expect now. */
+  expected: readonly string[] = [];
   readonly #clock = new FakeClock();
   readonly #canListen: boolean;
   readonly #requests = new Set<Promise<unknown>>();
@@ -75,7 +78,7 @@ export class IvrCaller {
   }
 
   /** @returns The function that delivers the recogniser's result. */
-  startSpeaking(): (text: string) => void {
+  startSpeaking(): (heard: string | Heard) => void {
     const events: CallEventEmitter = this.node.control.events;
     const { callId, caller } = this.call;
     const wallMs = this.#clock.wallMs();
@@ -89,14 +92,18 @@ export class IvrCaller {
       startWallMs: wallMs,
     } as const;
     events.emit('speechStarted', { call: this.call, start });
-    return (text) => {
-      events.emit('utterance', { call: this.call, utterance: { ...start, endWallMs: wallMs, text } });
+    return (heard) => {
+      const words = typeof heard === 'string' ? { text: heard } : heard;
+      events.emit('utterance', {
+        call: this.call,
+        utterance: { ...start, endWallMs: this.#clock.wallMs(), ...words },
+      });
     };
   }
 
   /** Resolves when call control has acted on the words, without waiting for the business process. */
-  say(text: string): Promise<void> {
-    this.startSpeaking()(text);
+  say(heard: string | Heard): Promise<void> {
+    this.startSpeaking()(heard);
     return this.#clock.advance(450);
   }
 
@@ -114,11 +121,17 @@ export class IvrCaller {
   #openNode(id: 'a' | 'b', business: Business): FakeCallNode {
     const node = new FakeCallNode(id, this.#clock);
     Object.defineProperty(node.control.speech, 'isAvailable', { value: this.#canListen });
+    node.control.speech.expect = (_callId, replies, stopped) => {
+      this.expected = replies;
+      stopped.addEventListener('abort', () => (this.expected = []));
+    };
     node.flows = {
       findActive: () => ({ flow: HOSPITAL_FLOW, revision: '1' }),
       findRevision: () => HOSPITAL_FLOW,
     };
     node.selfService = createClient((name, params) => {
+      // No call waits for this one.
+      if (name === 'assistantVocabulary') return business(name, params);
       const request = business(name, params).finally(() => this.#requests.delete(request));
       this.#requests.add(request);
       return request;

@@ -58,6 +58,7 @@ import { triage } from '#cluster/rules/triage/model/triage.js';
 import { cellReader } from '#cluster/tabular/read-cell.js';
 import { readTables } from '#cluster/tabular/read-tables.js';
 import { hl7, line, obr, obx, pid } from '../his/hl7-text.js';
+import { findSpokenDigits, findSpokenKey } from '#cluster/rules/speech/model/spoken-keys.js';
 import { readAllAsApplication } from '../sip-corpus/drachtio-srf-reader.js';
 import { SHIPPED_POLICY } from '../triage/triage-model.js';
 
@@ -162,6 +163,10 @@ export const READERS: Readonly<Record<string, Reader>> = {
     decideUrgency({ isAttended: false, suspicion: 'cleared', emergencyWallMs: null }, 'routine', text),
     [ACKNOWLEDGEMENT, CALLBACK_REQUEST, ONLY_CHINESE].map((pattern) => pattern.test(text)),
     hideConsentLinks(text),
+  ]),
+  'spoken keys': prose([500], '我按二|一九八零年五月十七日', (text) => [
+    findSpokenKey(text),
+    findSpokenDigits(text, 2027),
   ]),
   'follow-up answers': prose([1000], '都很好，谢谢', reportsNothing),
   triage: prose(

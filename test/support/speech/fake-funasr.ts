@@ -28,9 +28,12 @@ export interface FunAsrRequest {
 export class FakeFunAsr {
   /** The results for the next utterances, in order. Without one, the result is empty. */
   readonly script: string[] = [];
+  /** What hotwords make of a result. Any other result stays as it is. */
+  readonly biased = new Map<string, string>();
   readonly requests: FunAsrRequest[] = [];
   /** Replaces the scripted answers. */
   answer: ((socket: WebSocket) => void) | undefined;
+  #last = '';
   /** Lab nodes share the host's /tmp, but not its network. */
   readonly #path = `/tmp/wardline-funasr-${randomUUID()}.sock`;
   readonly setting: FunAsrSetting = { engine: 'funasr', url: `ws+unix:${this.#path}` };
@@ -73,7 +76,12 @@ export class FakeFunAsr {
       }
       const knownBytes =
         4 * (statSync(`${projectRoot}/artefacts/prompts/zh-CN/greeting.wav`).size - HEAD_BYTES);
-      const text = audio.length === knownBytes ? PROMPTS['greeting']?.zh : (this.script.shift() ?? '');
+      // A request with hotwords repeats the utterance before it.
+      const isRepeat = options['hotwords'] !== '';
+      const isKnown = audio.length === knownBytes;
+      if (!isRepeat && !isKnown) this.#last = this.script.shift() ?? '';
+      const heard = (isRepeat ? this.biased.get(this.#last) : undefined) ?? this.#last;
+      const text = isKnown ? PROMPTS['greeting']?.zh : heard;
       socket.send(JSON.stringify({ mode: 'offline', wav_name: options['wav_name'], text, is_final: true }));
     });
   }

@@ -1,33 +1,19 @@
 /** Passes audio through a noisy G.711 line, and then through the speech process's detector, recogniser and filter. */
 import { execFileSync } from 'node:child_process';
-import { listVocabulary } from '#appliance/business/patients/assistant/model/vocabulary.js';
-import { hotwordsOf } from '#appliance/call-control/routing/spoken-triggers.js';
-import { orderHotwords } from '#appliance/call-control/speech/hotwords.js';
+import { listKeywords } from '#appliance/call-control/speech/keywords.js';
 import type { Recogniser } from '#appliance/speech/engines/recogniser.js';
 import { EchoFilter } from '#appliance/speech/model/clean-text.js';
 import { levelOf, TELEPHONE_RATE, upsample } from '#appliance/speech/model/signal.js';
 import { VoiceDetector } from '#appliance/speech/model/voice-detector.js';
 import type { Rng } from '#cluster/base/rng.js';
 import { decodeALaw, encodeALaw } from '#cluster/base/tone.js';
+import { mapHeard, type Heard } from '#cluster/rules/speech/model/heard.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { readings } from '../readings.js';
-import { CLINICS } from './clinics.js';
 import { obtainVoiceModel } from './clips.js';
 
-/** A large hospital has hundreds of doctors, whose names compete with what the caller says. */
-const OTHER_DOCTORS = Array.from('王李张刘陈杨黄赵吴周徐孙马朱胡郭何林罗高').flatMap((surname) =>
-  Array.from('建志晓文海').flatMap((middle) =>
-    Array.from('华军明红平', (last) => ({
-      department: { code: 'GP', name: '全科' },
-      doctor: surname + middle + last,
-    })),
-  ),
-);
-export const HOTWORDS = orderHotwords(
-  hotwordsOf(parseRouting(exampleRouting).keywords),
-  listVocabulary([...CLINICS, ...OTHER_DOCTORS]),
-);
+export const KEYWORDS = listKeywords(parseRouting(exampleRouting).keywords);
 
 const echoes = new EchoFilter(readings);
 
@@ -48,16 +34,21 @@ export function overTelephone(
   );
 }
 
-/** Returns the text of each utterance that the detector finds. */
+/** Returns the readings of each utterance that the detector finds. */
 export async function hear(
   recogniser: Recogniser,
   samples: Float32Array,
-  hotwords: readonly string[] = HOTWORDS,
-): Promise<readonly string[]> {
+  expected: readonly string[] = [],
+): Promise<readonly Heard[]> {
   const detector = new VoiceDetector(await obtainVoiceModel());
   const texts = [];
   for (const event of [...(await detector.push(samples)), ...detector.flush()])
     if (event.kind === 'ended')
-      texts.push(echoes.remove(await recogniser.recognise(upsample(event.samples), hotwords)));
+      texts.push(
+        mapHeard(
+          await recogniser.recognise(upsample(event.samples), { keywords: KEYWORDS, expected }),
+          (text) => echoes.remove(text),
+        ),
+      );
   return texts;
 }

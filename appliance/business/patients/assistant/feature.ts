@@ -20,13 +20,14 @@ import type { SpecialtiesFeature } from '../specialties/feature.js';
 import { Effects, type Contact } from './effects.js';
 import { saveKnownFacts } from './known-facts-store.js';
 import type { DialogueState, Input, World } from './model/dialogue-types.js';
-import { advance, choicesOf, openDialogue, settle } from './model/dialogue.js';
+import { advance, choicesOf, contextOf, openDialogue, settle } from './model/dialogue.js';
+import { listExpected, listOpeningWords } from './model/expected-replies.js';
 import { findKnownFacts } from './model/known-facts.js';
 import { correctChoice } from './model/misheard-choice.js';
 import { reportTurn } from './model/report-turn.js';
 import { findCurrentTask } from './model/requests.js';
+import { mayTakeBiased, settleSpokenTurn, type SpokenTurn } from './model/spoken-turn.js';
 import { readUtterance } from './read-utterance.js';
-import { listVocabulary } from './model/vocabulary.js';
 import type { Understander } from './understander.js';
 
 interface Parts {
@@ -77,15 +78,31 @@ export class AssistantFeature implements Feature {
     this.rpc = {
       calls: serve(ASSISTANT_CONTRACT, {
         assistantTurn: async (params) => {
-          const { state, lines, choices, next, isServed } = await this.turn({
+          const {
+            state,
+            lines,
+            choices,
+            next,
+            isServed,
+            expected = [],
+            isMissed,
+          } = await this.turn({
             ...params,
             channel: 'phone',
             permission: 'changes',
           });
-          return { state, lines, choices, next, ...(isServed && { isServed }) };
+          return {
+            state,
+            lines,
+            choices,
+            next,
+            expected,
+            ...(isServed && { isServed }),
+            ...(isMissed && { isMissed }),
+          };
         },
         assistantVocabulary: async () => ({
-          words: listVocabulary(await parts.patients.slots.listClinics()),
+          words: listOpeningWords(await parts.patients.slots.listClinics()),
         }),
       }),
     };
@@ -109,13 +126,7 @@ export class AssistantFeature implements Feature {
     const contact = { callId, channel, deadline: new Deadline(clock, deadlineMs) };
     const world = await this.#readWorld(request, contact.deadline);
     const before = this.#findState(request) ?? openDialogue(randomUUID(), world);
-    let { state, effect } = advance(
-      before,
-      await this.#readInput(this.#correctSpeech(request, before, world), before, world, contact.deadline),
-      world,
-    );
-    while (effect !== undefined)
-      ({ state, effect } = settle(state, await this.#effects.run(contact, effect), world));
+    const { state, keyLines } = await this.#answer(request, before, world, contact);
     const lastWords =
       state.question.step === 'agent' && request.input.kind === 'text' ? request.input.text : undefined;
     const queue = await this.#parts.specialties.findQueue(requestOf(state), lastWords);
@@ -127,7 +138,9 @@ export class AssistantFeature implements Feature {
       step === 'agent' ? { kind: step, ...(queue && { queue }) } : { kind: waiting };
     return {
       state: dataKey.encrypt(STATE_FIELD, JSON.stringify({ callId, state })),
-      lines: state.said,
+      lines: keyLines ?? state.said,
+      ...(keyLines && { isMissed: true }),
+      ...(channel === 'phone' && { expected: listExpected(state, world) }),
       choices: choicesOf(state, world),
       next,
       ...(state.isServed && { isServed: true }),
@@ -136,16 +149,50 @@ export class AssistantFeature implements Feature {
     };
   }
 
-  #correctSpeech(request: TurnRequest, state: DialogueState, world: World): TurnRequest {
-    const { channel, input } = request;
-    if (channel !== 'phone' || input.text === undefined || input.text.length > TEXT_CHARACTERS_MAX)
-      return request;
+  async #answer(
+    request: TurnRequest,
+    before: DialogueState,
+    world: World,
+    contact: Contact,
+  ): Promise<ReturnType<typeof settleSpokenTurn>> {
+    const { kind, text = '', asExpected, isSpoken = false, isEarly = false } = request.input;
     const { understander, readings } = this.#parts;
-    const read = understander.readByRules.bind(understander);
-    return {
-      ...request,
-      input: { ...input, text: correctChoice(input.text, state, world, { readings, read }) },
+    const run = async (from: DialogueState, words: string) => {
+      const input = await this.#readInput(
+        { ...request, input: { ...request.input, text: words } },
+        from,
+        world,
+        contact.deadline,
+      );
+      let { state, effect } = advance(from, input, world);
+      while (effect !== undefined)
+        ({ state, effect } = settle(state, await this.#effects.run(contact, effect), world));
+      return { state, input };
     };
+    if (!isSpoken || kind !== 'text' || text.length > TEXT_CHARACTERS_MAX) {
+      const { state } = await run(before, text);
+      return { state: kind === 'choice' && before.misses !== undefined ? { ...state, misses: 0 } : state };
+    }
+    const read = understander.readByRules.bind(understander);
+    const hear = async (words: string): Promise<SpokenTurn> => {
+      const { state, input } = await run(
+        { ...before, failures: 0 },
+        correctChoice(words, before, world, { readings, read }),
+      );
+      return {
+        before,
+        after: state,
+        understanding: 'understanding' in input ? input.understanding : {},
+        isEarly,
+      };
+    };
+    // A question that expects nothing is one whose answer may write.
+    const isBiased =
+      asExpected !== undefined &&
+      listExpected(before, world).length > 0 &&
+      read(text, contextOf(before, world, 'zh')).intent !== 'agent';
+    const biased = isBiased ? await hear(asExpected) : undefined;
+    return settleSpokenTurn(biased !== undefined && mayTakeBiased(biased) ? biased : await hear(text), world);
   }
 
   #findState({ callId, state }: TurnRequest): DialogueState | undefined {

@@ -1,6 +1,7 @@
 /** Decides what a flow has done for its caller so far, so that reports can tell self-service from giving up. Pure. */
 import type { Flow, FlowStep } from '#cluster/rules/flows/model/flow-types.js';
 import type { FlowEvent, FlowState, FlowTransition } from '#cluster/rules/flows/model/run-types.js';
+import { findSpokenKey } from '#cluster/rules/speech/model/spoken-keys.js';
 
 /**
  * - `chosen`: the caller has chosen an option, and has not been asked anything since.
@@ -27,7 +28,8 @@ function hasAnswer(step: FlowStep | undefined, event: FlowEvent, isChosen: boole
 
 /** Whether the caller's input, rather than a lack of it, has led from a question to the next step. */
 function isChoice(step: FlowStep, next: FlowStep, event: FlowEvent): boolean {
-  if (step.kind === 'menu') return event.kind === 'key' && step.keys.includes(event.key);
+  const key = event.kind === 'key' ? event.key : findSpokenKey('text' in event ? event.text : '');
+  if (step.kind === 'menu') return key !== undefined && step.keys.includes(key);
   if (step.kind === 'intent') return event.kind === 'spoken' && event.intent !== undefined;
   return next.id === (step.exits['entered'] ?? step.exits['verified']);
 }

@@ -34,7 +34,7 @@ function compareSyllables(heard: Token, wanted: Token | undefined): number {
 }
 
 /** Returns the ways to name a choice: by its position, its time of day, or any of its names. */
-function listSpokenForms(label: string, index: number): readonly string[] {
+export function listSpokenForms(label: string, index: number): readonly string[] {
   const [hour, minute = 0] = /\d\d:\d\d/.exec(label)?.[0].split(':').map(Number) ?? [];
   const minutes = minute === 30 ? '半' : chineseNumber(minute).replace(/^零$/, '');
   const times = hour === undefined ? [] : [`${chineseCount(hour > 12 ? hour - 12 : hour)}点${minutes}`];

@@ -3,6 +3,7 @@
  * after a takeover. The business process decides what is said. Pure.
  */
 import type { SpeechSegment } from '../../speech/model/speech-segment.js';
+import { findSpokenKey } from '../../speech/model/spoken-keys.js';
 import type { StepOf } from './flow-types.js';
 import type {
   AssistantPosition,
@@ -65,6 +66,7 @@ function askQuestion(
       speech: [...first, ...options, prompt('ivrKeys')],
       waitMs: step.timeoutMs,
       isOpening: false,
+      expected: position.reply?.expected ?? [],
     },
   };
 }
@@ -72,6 +74,7 @@ function askQuestion(
 function playReply(step: Step, before: AssistantPosition, reply: SpokenReply): AssistantMove {
   const { speech, next } = reply;
   const position = { ...before, reply };
+  if (reply.isMissed) return askQuestion(step, position, [...speech, prompt('ivrUseKeys')]);
   switch (next.kind) {
     case 'ask':
       if (!reply.hasOutcome) return askQuestion(step, position, speech);
@@ -172,7 +175,11 @@ export function nextAssistantMove(
       return event.exit === 'unavailable' ? onFailure(step, position) : { kind: 'exit', exit: event.exit };
     case 'said': {
       const isEarly = event.isEarly || phase === 'readingBack';
-      return sendTurn(position, { kind: 'text', text: event.text, isEarly });
+      const key = findSpokenKey(event.text);
+      if (key === undefined) return sendTurn(position, { ...event, kind: 'text', isEarly });
+      // The listener has finished, so a key that selects nothing needs the question again.
+      const move = isEarly ? undefined : onChoiceKey(step, position, key);
+      return move ?? sendTurn(position, { kind: isEarly ? 'resume' : 'silence' });
     }
     // A key that is pressed twice must not confirm values that the caller has not heard.
     case 'key':
@@ -184,6 +191,7 @@ export function nextAssistantMove(
       return reply?.next.kind === 'leave' ? reply.next : { kind: 'exit', exit: 'done' };
     case 'spoken':
     case 'unsure':
+    case 'mayMean':
     case 'replied':
       return undefined;
   }

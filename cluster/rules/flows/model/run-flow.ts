@@ -13,6 +13,8 @@ import { matchesDigits } from '../../../base/digit-pattern.js';
 import { CODE_DIGITS } from '../../sms/model/sms-text.js';
 import { URGENCY_KEYS } from '../../triage/model/urgency-answer.js';
 import type { SpeechSegment } from '../../speech/model/speech-segment.js';
+import { wordsOf, type Words } from '../../speech/model/heard.js';
+import { findSpokenDigits, findSpokenKey } from '../../speech/model/spoken-keys.js';
 import {
   exitsOf,
   findListeningAssistant,
@@ -49,6 +51,12 @@ const PROOFS = {
 const CODE = { attempts: 3, firstWaitMs: 30_000, digitWaitMs: 10_000 } as const;
 const ASSISTANT_IDENTITY = { kind: 'identify', timeoutMs: 10_000, attempts: 3 } as const;
 const URGENCY_QUESTION: FlowAction = { kind: 'say', speech: prompts('ivrIsUrgent'), waitMs: 6000 };
+/** It replaces the rest of the wait, so it delays an escalation by a few seconds at most. */
+const URGENCY_KEYS_QUESTION: FlowAction = { kind: 'say', speech: prompts('ivrUrgencyKeys'), waitMs: 4000 };
+const ROUTE_QUESTION = { yes: '2', no: '3', waitMs: 6000 } as const;
+const DICTATED_CHARACTERS_MAX = 40;
+const DICTATION_PAUSE_MS = 6000;
+const MOBILE_DIGITS = 11;
 
 /** What a caller who needs help enters in place of an extension. */
 const CALLS_FOR_HELP: ReadonlySet<string> = new Set([RESERVED_KEYS.emergency, '120']);
@@ -175,8 +183,12 @@ class Run {
     const step = this.#currentStep();
     const { assistant } = this.#state;
     if (this.#state.urgency === 'asking') return this.#onUrgency(event);
-    if (event.kind === 'unsure') return this.#askUrgency(step, event.text);
-    if (event.kind === 'replied') return undefined;
+    if (event.kind === 'unsure') return this.#askUrgency(step, event);
+    if (this.#state.route !== undefined) return this.#onRoute(step, this.#state.route, event);
+    if (event.kind === 'mayMean') return this.#askRoute(step, event);
+    if (event.kind === 'replied') return this.#onReplied(step, event);
+    if (event.kind === 'said' && findSpokenKey(event.text) === RESERVED_KEYS.agent)
+      return leave({ kind: 'agent' });
     if (this.#state.verification !== undefined) return this.#onVerification(step, event);
     if (step.kind === 'assistant' && assistant !== undefined) {
       const reserved = event.kind === 'key' ? findReserved(step, event.key) : undefined;
@@ -185,7 +197,7 @@ class Run {
     }
     switch (event.kind) {
       case 'said':
-        return this.#onSaid(step, event.text);
+        return this.#onSaid(step, event);
       case 'reply':
         return undefined;
       case 'key':
@@ -203,28 +215,123 @@ class Run {
   }
 
   /** Does not interrupt a message. */
-  #askUrgency(step: FlowStep, text: string): FlowAction | undefined {
+  #askUrgency(step: FlowStep, words: Words): FlowAction | undefined {
     if (step.kind === 'voicemail') return undefined;
     const { assistant, verification } = this.#state;
     const isHeard =
       assistant === undefined
         ? this.#findAssistant(step) !== undefined
         : verification === undefined && ['asking', 'readingBack'].includes(assistant.phase);
-    this.#change({ urgency: 'asking', entry: undefined, words: isHeard ? text : undefined });
+    this.#change({
+      urgency: 'asking',
+      isUrgencyRepeated: false,
+      route: undefined,
+      entry: undefined,
+      words: isHeard ? wordsOf(words) : undefined,
+    });
     return URGENCY_QUESTION;
   }
 
   #onUrgency(event: FlowEvent): FlowAction | undefined {
     if (event.kind === 'resumed') return URGENCY_QUESTION;
     const key = event.kind === 'key' ? event.key : '';
-    const answer = event.kind === 'replied' ? URGENCY_KEYS[event.answer] : key;
+    if (event.kind === 'replied' && event.answer === undefined) return this.#repeatUrgency();
+    const answer = event.kind === 'replied' ? URGENCY_KEYS[event.answer ?? 'yes'] : key;
     if (event.kind === 'finished' || answer === URGENCY_KEYS.yes || key === RESERVED_KEYS.emergencyInEntry)
       return leave({ kind: 'emergency', key });
     if (key === RESERVED_KEYS.agent) return leave({ kind: 'agent' });
     if (answer !== URGENCY_KEYS.no) return undefined;
-    const { words: text } = this.#state;
-    this.#change({ urgency: 'denied', words: undefined });
-    return this.#handle(text === undefined ? { kind: 'resumed' } : { kind: 'said', text, isEarly: true });
+    this.#change({ urgency: 'denied' });
+    return this.#continueWithWords();
+  }
+
+  /** A denial that was misheard must not ring an emergency seat, so the caller is asked once for the key. */
+  #repeatUrgency(): FlowAction | undefined {
+    if (this.#state.isUrgencyRepeated === true) return undefined;
+    this.#change({ isUrgencyRepeated: true });
+    return URGENCY_KEYS_QUESTION;
+  }
+
+  #continueWithWords(): FlowAction | undefined {
+    const { words } = this.#state;
+    this.#change({ route: undefined, words: undefined });
+    return this.#handle(
+      words === undefined ? { kind: 'resumed' } : { kind: 'said', ...words, isEarly: true },
+    );
+  }
+
+  /** The hospital's own routes apply only until the caller has said what they need. */
+  #askRoute(
+    step: FlowStep,
+    { route, ...words }: Extract<FlowEvent, { kind: 'mayMean' }>,
+  ): FlowAction | undefined {
+    const isHeard = this.#state.assistant === undefined && this.#findAssistant(step) !== undefined;
+    if (!isHeard && step.kind !== 'intent') return undefined;
+    this.#change({
+      route,
+      words: isHeard ? wordsOf(words) : undefined,
+    });
+    const speech = [
+      ...prompts('ivrMayMean'),
+      toSegment('text', route.name),
+      ...prompts('surveyYesNoKeys', 'ivrKeys'),
+    ];
+    return { kind: 'say', speech, waitMs: ROUTE_QUESTION.waitMs };
+  }
+
+  #onRoute(step: FlowStep, route: NonNullable<FlowState['route']>, event: FlowEvent): FlowAction | undefined {
+    const isSpoken = event.kind === 'replied';
+    const key = isSpoken
+      ? (findSpokenKey(event.text) ?? (event.answer && ROUTE_QUESTION[event.answer]))
+      : event.kind === 'key'
+        ? event.key
+        : undefined;
+    if (key === ROUTE_QUESTION.no || event.kind === 'finished' || event.kind === 'resumed')
+      return this.#continueWithWords();
+    // A spoken emergency key comes as `unsure`.
+    if (key !== ROUTE_QUESTION.yes)
+      return isSpoken && key !== RESERVED_KEYS.agent ? undefined : findReserved(step, key ?? '');
+    this.#change({ route: undefined, words: undefined });
+    return this.#onSpoken(step, { kind: 'spoken', intent: route });
+  }
+
+  /** Takes a spoken key or a dictated entry. A step that hears whole turns gets the same words as `said`. */
+  #onReplied(
+    step: FlowStep,
+    { text, year }: Extract<FlowEvent, { kind: 'replied' }>,
+  ): FlowAction | undefined {
+    const { verification, entry = { digits: '' } } = this.#state;
+    const key = findSpokenKey(text);
+    if (verification === undefined && !isEntry(step)) {
+      const isOffered =
+        step.kind === 'menu' && key !== undefined && (step.keys.includes(key) || key === RESERVED_KEYS.agent);
+      return isOffered && this.#findAssistant(step) === undefined ? this.#onKey(step, key) : undefined;
+    }
+    if (verification === 'failed' || entry.isComplete === true || entry.digits !== '') return undefined;
+    const isCode = verification === 'asking' || !isEntry(step);
+    if (key === END_KEY && !isCode && entry.dictated === undefined) return this.#onEntryKey(step, key);
+    const isDate =
+      !isCode && step.kind === 'identify' && entry.number !== undefined && step.proof === 'birthDate';
+    const dictated = (entry.dictated ?? '') + text;
+    const digits = findSpokenDigits(dictated, isDate ? year : undefined);
+    // Nothing reads an extension or a collected number back, and only an identity check notices a misheard one.
+    if (
+      digits === undefined ||
+      dictated.length > DICTATED_CHARACTERS_MAX ||
+      (!isCode && step.kind !== 'identify')
+    )
+      return undefined;
+    const wanted = isCode
+      ? CODE_DIGITS.short
+      : entry.number === undefined
+        ? MOBILE_DIGITS
+        : this.#lengthOf(step).max;
+    if (digits.length < wanted) {
+      this.#change({ entry: { ...entry, dictated } });
+      return { kind: 'say', speech: [], waitMs: DICTATION_PAUSE_MS };
+    }
+    const whole = { ...entry, digits, dictated: undefined };
+    return isCode ? this.#onCodeEntered(step, whole) : this.#onEntered(step, whole);
   }
 
   #visit(step: FlowStep): void {
@@ -290,15 +397,23 @@ class Run {
     if (step.task !== 'any')
       return this.#move(step, sendTurn(NOT_STARTED, { kind: 'choice', choice: step.task }));
     if (!this.#context.canListen()) return this.#take(step, 'fallback');
-    return this.#say(step, prompts('ivrAssistant', 'ivrKeys'), step.timeoutMs);
+    // A caller who answers at once would not hear an emergency key that came last.
+    return this.#say(step, prompts('ivrKeys', 'ivrAssistant'), step.timeoutMs);
   }
 
   /** Begins the dialogue with the caller's first words. */
-  #onSaid(step: FlowStep, text: string): FlowAction {
+  #onSaid(step: FlowStep, words: Extract<FlowEvent, { kind: 'said' }>): FlowAction {
     const assistant = this.#findAssistant(step);
-    if (assistant === undefined) return this.#perform(step);
+    const key = findSpokenKey(words.text);
+    // The listener has finished, so a key that does nothing needs the step again.
+    if (assistant === undefined || key === END_KEY) return this.#perform(step);
+    if (key !== undefined)
+      return (
+        (!words.isEarly && findReserved(step, key) === undefined ? this.#onKey(step, key) : undefined) ??
+        this.#perform(step)
+      );
     if (assistant !== step) this.#visit(assistant);
-    return this.#move(assistant, sendTurn(NOT_STARTED, { kind: 'text', text, isEarly: true }));
+    return this.#move(assistant, sendTurn(NOT_STARTED, { ...words, kind: 'text', isEarly: true }));
   }
 
   /** The caller may have been misunderstood, so a closed department does not end the call. */
@@ -346,7 +461,10 @@ class Run {
     else if ('say' in step) speech.push(...this.#speechOf(step), ...prompts('ivrEmergencyStar'));
     else {
       const question = this.#state.entry?.number === undefined ? 'ivrEnterPhone' : PROOFS[step.proof].prompt;
-      speech.push(...prompts(question, 'ivrEmergencyStar'));
+      // After a failure only the keys are offered.
+      const maySay =
+        question === PROOFS.birthDate.prompt && this.#state.failures === 0 && this.#context.canListen();
+      speech.push(...prompts(question, ...(maySay ? ['ivrOrSayIt'] : []), 'ivrEmergencyStar'));
     }
     return this.#say(step, speech, step.timeoutMs);
   }
@@ -448,7 +566,7 @@ class Run {
     const digits = entry.digits === '' ? this.#getVariable('caller') : entry.digits;
     if (step.kind === 'identify' && digits === RESERVED_KEYS.agent) return leave({ kind: 'agent' });
     if (digits.length < this.#lengthOf(step).min)
-      return this.#retry(step, 'ivrInvalid', { ...entry, digits: '' });
+      return this.#retry(step, 'ivrInvalid', { ...entry, digits: '', dictated: undefined });
     if (step.kind === 'collect') {
       this.#change({ variables: { ...variables, [step.variable]: digits } });
       return this.#take(step, 'entered');
@@ -469,6 +587,8 @@ class Run {
     if (step.kind === 'menu') return this.#retry(step, 'ivrNoInput');
     if (!isEntry(step)) return undefined;
     const { entry } = this.#state;
+    if (entry?.dictated !== undefined && entry.digits === '')
+      return this.#retry(step, 'ivrNotCaught', { ...entry, dictated: undefined });
     return entry === undefined || entry.digits === ''
       ? this.#retry(step, 'ivrNoInput', entry)
       : this.#onEntered(step, entry);

@@ -1,4 +1,5 @@
 /** The types of a running flow (run-flow.ts). All are plain JSON data, except `FlowContext`. */
+import type { Words } from '../../speech/model/heard.js';
 import type { SpeechSegment } from '../../speech/model/speech-segment.js';
 import type { StepOf } from './flow-types.js';
 
@@ -18,10 +19,14 @@ export interface FlowState {
   readonly verification?: 'asking' | 'failed' | undefined;
   /** Set once the caller has been asked whether it is an emergency. */
   readonly urgency?: 'asking' | 'denied';
+  /** The question about an emergency has been repeated, after a reply that was not understood. */
+  readonly isUrgencyRepeated?: boolean;
+  /** Set while the caller is asked whether this route was meant. */
+  readonly route?: PossibleRoute | undefined;
   /** The digits entered in this step so far. They are never saved: a resumed step asks again. */
   readonly entry?: FlowEntry | undefined;
-  /** The words that have caused the question about an emergency, kept for the assistant. They are never saved. */
-  readonly words?: string | undefined;
+  /** The words that have caused the question about an emergency or a route, kept for the assistant. They are never saved. */
+  readonly words?: Words | undefined;
   /** Set once the dialogue of an assistant step has begun. */
   readonly assistant?: AssistantPosition | undefined;
 }
@@ -29,7 +34,7 @@ export interface FlowState {
 /** What the caller has done in one turn of the assistant's dialogue. */
 export type TurnInput =
   /** @property isEarly The caller had not heard the whole read-back, so the words confirm nothing. */
-  | { readonly kind: 'text'; readonly text: string; readonly isEarly: boolean }
+  | ({ readonly kind: 'text'; readonly isEarly: boolean } & Words)
   /** @property choice The ID of an offered choice, or the task with which the dialogue begins. */
   | { readonly kind: 'choice'; readonly choice: string }
   | { readonly kind: 'silence' | 'identified' | 'resume' };
@@ -43,6 +48,9 @@ export interface SpokenReply {
   readonly hasOutcome: boolean;
   /** The caller's request has been answered or carried out. */
   readonly isServed?: true;
+  /** The caller's words were not understood, so the question asks for a key. */
+  readonly isMissed?: true;
+  readonly expected?: readonly string[];
   readonly choices: readonly { readonly id: string; readonly label: readonly SpeechSegment[] }[];
   /** `confirm` is a question whose speech reads back the values of a write. */
   readonly next:
@@ -68,6 +76,8 @@ export interface AssistantPosition {
 
 export interface FlowEntry {
   readonly digits: string;
+  /** The beginning of a dictated number or date. */
+  readonly dictated?: string | undefined;
   /** In an identity check, the phone number, once it is complete. */
   readonly number?: string;
   /** The identity check has been requested. */
@@ -125,12 +135,14 @@ export type FlowAction =
   /**
    * Plays the speech, which the caller may interrupt. Reports `said`, or `finished` after `waitMs` of silence.
    * @property isOpening The caller has not yet said what they need, so the hospital's own keyword rules apply.
+   * @property expected The replies that the recogniser should favour. None may be a yes.
    */
   | {
       readonly kind: 'hear';
       readonly speech: readonly SpeechSegment[];
       readonly waitMs: number;
       readonly isOpening: boolean;
+      readonly expected?: readonly string[];
     }
   /** Sends a turn to the assistant. Reports `reply`, or `answered` with the exit `unavailable`. */
   | {
@@ -156,18 +168,34 @@ interface SpokenIntent {
       >);
 }
 
+interface PossibleRoute extends SpokenIntent {
+  /** In Chinese. */
+  readonly name: string;
+}
+
 export type FlowEvent =
   /** @property intent Undefined if the caller's words match no rule. */
   | { readonly kind: 'spoken'; readonly intent: SpokenIntent | undefined }
   /** @property isEarly The words began before the action that has heard them. */
-  | { readonly kind: 'said'; readonly text: string; readonly isEarly: boolean }
+  | ({ readonly kind: 'said'; readonly isEarly: boolean } & Words)
   | { readonly kind: 'reply'; readonly reply: SpokenReply }
   | { readonly kind: 'key'; readonly key: string }
   | { readonly kind: 'finished' }
   /** Triage cannot tell whether the caller has described an emergency. */
-  | { readonly kind: 'unsure'; readonly text: string }
-  /** The caller has said yes or no. It matters only after the question that `unsure` causes. */
-  | { readonly kind: 'replied'; readonly answer: 'yes' | 'no' }
+  | ({ readonly kind: 'unsure' } & Words)
+  /** The caller's words name a route only if the recogniser favours it. */
+  | ({ readonly kind: 'mayMean'; readonly route: PossibleRoute } & Words)
+  /**
+   * Any utterance. It matters only while the flow waits for keys.
+   * @property answer What it means after the question that `unsure` or `mayMean` causes.
+   * @property year The present year, for a date of birth.
+   */
+  | {
+      readonly kind: 'replied';
+      readonly text: string;
+      readonly answer: 'yes' | 'no' | undefined;
+      readonly year: number;
+    }
   /**
    * @property exit An exit of the step, or one that the interpreter handles: `wrong` if the caller may repeat an identity
    *   check or a code, `needsCode` and `notVerified`. A right code is `verified`, and the start of a long one `incomplete`.

@@ -5,6 +5,7 @@ const KEYS: ReadonlyMap<string, '1' | '*'> = new Map([
   ['emergencyAccept', '1'],
   ['ivrKeys', '1'],
   ['ivrIsUrgent', '1'],
+  ['ivrUrgencyKeys', '1'],
   ['voicemail', '1'],
   ['surveyIntro', '1'],
   ['ivrEmergencyStar', '*'],

@@ -80,6 +80,18 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
     zh: '抱歉，没有听清，请再说一遍。',
     en: 'Sorry, we did not understand. Please say that again.',
   },
+  ivrUseKeys: { zh: '请按键选择。', en: 'Please use the keys.' },
+  ivrNotCaught: {
+    zh: '抱歉，没有听清，请用按键输入。',
+    en: 'Sorry, we did not catch that. Please use the keys.',
+  },
+  ivrOrSayIt: { zh: '也可以直接说出来。', en: 'You can also say it, in Chinese.' },
+  ivrMayMean: { zh: '请问您要找的是不是，', en: 'Are you calling about' },
+  ivrIfSo: { zh: '如果是，请按二。', en: 'If so, press two.' },
+  ivrUrgencyKeys: {
+    zh: '急症请按一，其他情况请按二。',
+    en: 'In an emergency, press one. Otherwise press two.',
+  },
   // Its echo must not sound like an emergency phrase or a denial.
   ivrIsUrgent: {
     zh: '请问现在情况紧急吗？如果是急症，请按一。继续办理其他业务请按二。',

@@ -1,11 +1,13 @@
 /** The speech process from RTP packets to events, with a recogniser that the test controls, and its FunASR adapter. */
 import { openFunAsr } from '#appliance/speech/engines/funasr.js';
 import { LEVEL_MODEL } from '#appliance/speech/engines/voice-models.js';
+import { NO_BIAS, type Bias } from '#appliance/speech/engines/recogniser.js';
 import { EchoFilter, removeRepetitions } from '#appliance/speech/model/clean-text.js';
 import { SpeechService } from '#appliance/speech/speech-service.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { SPEECH_PRIORITIES, type SpeechPriority } from '#cluster/contracts/speech.js';
+import type { Heard } from '#cluster/rules/speech/model/heard.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { FakeFunAsr, type FunAsrRequest } from '#test/support/speech/fake-funasr.js';
 import { babble, dtmfTones, silence, sound } from '#test/support/speech/sounds.js';
@@ -22,8 +24,8 @@ class Scene {
   /** The recognitions that have been started, oldest first. */
   readonly jobs: {
     readonly ms: number;
-    readonly hotwords: readonly string[];
-    resolve(text: string): void;
+    readonly bias: Bias;
+    resolve(heard: Heard): void;
     reject(error: Error): void;
   }[] = [];
   readonly logged: string[] = [];
@@ -35,8 +37,8 @@ class Scene {
     open: () =>
       Promise.resolve({
         concurrency: 1,
-        recognise: ({ length }, hotwords) =>
-          new Promise((resolve, reject) => this.jobs.push({ ms: length / 16, hotwords, resolve, reject })),
+        recognise: ({ length }, bias) =>
+          new Promise((resolve, reject) => this.jobs.push({ ms: length / 16, bias, resolve, reject })),
       }),
     prove: () => (this.isProven ? Promise.resolve() : Promise.reject(new Error('connection refused'))),
     voiceModel: LEVEL_MODEL,
@@ -62,6 +64,7 @@ class Scene {
         priority,
         address: 'lo',
         port: firstPort + at,
+        expected: ['眼科'],
       })),
     );
   }
@@ -83,7 +86,7 @@ class Scene {
   }
 
   async finish(job: number, text: string): Promise<void> {
-    this.jobs[job]?.resolve(text);
+    this.jobs[job]?.resolve({ text });
     await this.clock.advance(0);
   }
 }
@@ -102,17 +105,25 @@ spec('the speech service', (it) => {
     assert.not.match(scene.logged.join(), /胸痛/);
   });
 
-  it('keeps the hotwords while the streams change, and uses none for an agent', async () => {
+  it('keeps the keywords while the streams change, and uses none for an agent', async () => {
     const scene = await Scene.open();
-    await scene.service.handlers.sync({ streams: [], hotwords: ['骨科'] });
+    await scene.service.handlers.sync({ streams: [], keywords: ['胸痛'] });
     await scene.service.handlers.sync({ streams: [] });
     scene.attach();
     await scene.send('agent', UTTERANCE);
     await scene.send('waiting', UTTERANCE);
     assert.equal(
-      scene.jobs.map(({ hotwords }) => hotwords),
-      [[], ['骨科']],
+      scene.jobs.map(({ bias }) => bias),
+      [NO_BIAS, { keywords: ['胸痛'], expected: ['眼科'] }],
     );
+  });
+
+  it('publishes a biased reading only if it adds something that is no echo', async () => {
+    const scene = await Scene.open();
+    await scene.send('waiting', UTTERANCE);
+    scene.jobs[0]?.resolve({ text: '夜科', asKeyword: '如有胸痛昏迷,请按1', asExpected: '眼科' });
+    const { text, asKeyword, asExpected } = (await scene.read()).events[1] as Heard;
+    assert.equal([text, asKeyword, asExpected], ['夜科', undefined, '眼科']);
   });
 
   it('gives the recogniser nothing for silence, tones, steady noise or unknown packets, even without Silero', async (t) => {
@@ -213,13 +224,24 @@ spec('the FunASR adapter', (it) => {
       socket.send('{"mode":"2pass-offline","text":"<|zh|>爸爸","is_final":false}');
       socket.send('{"mode":"2pass-offline","text":"昏迷","is_final":true}');
     };
-    assert.is(await recogniser.recognise(samples, ['昏迷']), '爸爸昏迷');
-    const { options, audio } = server.requests[0] as FunAsrRequest;
+    assert.is((await recogniser.recognise(samples, { keywords: ['昏迷'], expected: [] })).text, '爸爸昏迷');
+    const { options, audio } = server.requests[1] as FunAsrRequest;
     assert.equal(
       [options['mode'], options['audio_fs'], options['hotwords']],
       ['offline', 16_000, '{"昏迷":20}'],
     );
     assert.equal([audio.length, audio.readInt16LE(0)], [4000, 16_383]);
+  });
+
+  it('tells what the server hears without hotwords from what it hears with them', async (t) => {
+    const server = new FakeFunAsr();
+    const recogniser = openFunAsr({ engine: 'funasr', url: await server.start(t, 0) }, new FakeClock());
+    server.script.push('商行');
+    server.biased.set('商行', '胸痛');
+    assert.equal(await recogniser.recognise(samples, { keywords: ['胸痛'], expected: [] }), {
+      text: '商行',
+      asKeyword: '胸痛',
+    });
   });
 
   it('fails without quoting a server that sends garbage, hangs up or stays silent', async (t) => {
@@ -233,7 +255,7 @@ spec('the FunASR adapter', (it) => {
     ];
     for (const [answer, message] of answers) {
       server.answer = answer;
-      await assertRejects(() => recogniser.recognise(samples, []), message);
+      await assertRejects(() => recogniser.recognise(samples, NO_BIAS), message);
     }
   });
 });

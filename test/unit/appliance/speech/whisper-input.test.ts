@@ -1,10 +1,10 @@
-import { HotwordBias } from '#appliance/speech/model/hotword-bias.js';
+import { bytesOf, HotwordBias } from '#appliance/speech/model/hotword-bias.js';
 import { logMel } from '#appliance/speech/model/log-mel.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const TEXTS = ['李', '小', '晓', '梅', '骨', '科', '骨科', ',', '。'];
-const bytesOf = (text: string): string => Buffer.from(text).toString('latin1');
-const biasOf = (hotwords: readonly string[]): HotwordBias => new HotwordBias(TEXTS.map(bytesOf), hotwords);
+const biasOf = (hotwords: readonly string[]): HotwordBias =>
+  new HotwordBias(new Map(TEXTS.map((text, id) => [bytesOf(text), id])), hotwords);
 
 spec("Whisper's input", (it) => {
   it('has a tone in its mel band, and silence 80 dB below it', () => {

@@ -150,6 +150,8 @@ export interface Question {
   readonly proposal?: Proposal;
   /** How often it was asked again after a reply that was understood but did not answer it. */
   readonly repeats?: number;
+  /** Its choices are offered as to a caller who has only keys. */
+  readonly isKeyMenu?: true;
 }
 
 export interface Change extends Pick<Proposal, 'slot' | 'appointment'> {
@@ -188,6 +190,8 @@ export interface DialogueState {
   readonly isDoubtSlight?: boolean;
   /** The inputs in a row that have led nowhere. */
   readonly failures: number;
+  /** The spoken replies in a row that have led nowhere. They do not count as `failures`. */
+  readonly misses?: number;
   readonly inputs: number;
   readonly hisRequests: number;
   /** The writes that have or may have taken effect. */

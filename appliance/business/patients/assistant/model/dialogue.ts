@@ -47,7 +47,7 @@ export function openDialogue(id: string, world: World): DialogueState {
 
 export function choicesOf({ question, task }: DialogueState, world: World): readonly AssistantChoice[] {
   const { number, options, offset } = question;
-  const size = pageSizeOf(world);
+  const size = pageSizeOf(world, question);
   const idOf = (name: number | string): string => `${String(number)}.${String(name)}`;
   const page = options
     .slice(offset, offset + size)

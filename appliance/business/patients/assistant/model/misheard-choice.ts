@@ -17,6 +17,13 @@ const BY_SOUND: readonly Template[] = [
   'choiceGuide',
 ];
 
+/** Returns the labels on offer, with undefined for those that must not be selected by sound. */
+export function listSoundLabels(state: DialogueState, world: World): readonly (string | undefined)[] {
+  return choicesOf(state, world).map(({ label }) =>
+    BY_SOUND.includes(label.template) ? writeLine(label, 'zh') : undefined,
+  );
+}
+
 /** 妇科 stays 妇科, although it sounds like the 骨科 on offer. */
 function hasMeaning({
   answer,
@@ -44,9 +51,6 @@ export function correctChoice(
     readonly read: (text: string, context: UnderstandingContext) => Understanding;
   },
 ): string {
-  const labels = choicesOf(state, world).map(({ label }) =>
-    BY_SOUND.includes(label.template) ? writeLine(label, 'zh') : undefined,
-  );
-  const corrected = matchBySound(text, labels, readings);
+  const corrected = matchBySound(text, listSoundLabels(state, world), readings);
   return corrected === undefined || hasMeaning(read(text, contextOf(state, world, 'zh'))) ? text : corrected;
 }

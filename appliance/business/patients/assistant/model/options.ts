@@ -11,7 +11,7 @@ export const WANTS_BOTH = /(?<!不)[都全](?:要|办|做|需要|部|取消|退)
 
 export function turnPage(state: DialogueState, world: World): Transition {
   const { question } = state;
-  const next = question.offset + pageSizeOf(world);
+  const next = question.offset + pageSizeOf(world, question);
   if (question.step === 'slot' && next >= question.options.length) return askWhatToChange(state, world);
   return askAgain({ ...state, question: { ...question, offset: next < question.options.length ? next : 0 } });
 }
@@ -75,7 +75,7 @@ export function findOption(
 ): Option | undefined {
   return index === undefined
     ? undefined
-    : question.options.slice(question.offset, question.offset + pageSizeOf(world))[index];
+    : question.options.slice(question.offset, question.offset + pageSizeOf(world, question))[index];
 }
 
 export function findTaken(turn: Turn, index: number | undefined): Transition | undefined {

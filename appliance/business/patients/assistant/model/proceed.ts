@@ -55,7 +55,7 @@ function askWhichPlace(state: DialogueState, places: readonly Place[]): Transiti
   return ask(state, 'department', [line('askWhichDepartment')], options);
 }
 
-function askDepartment(state: DialogueState, { clinics, isKeysOnly }: World): Transition {
+export function askDepartment(state: DialogueState, { clinics, isKeysOnly }: World): Transition {
   const places = clinics.filter(({ doctor }) => doctor === undefined).map((one) => placeOf(one.department));
   if (places.length === 0 && isKeysOnly) return handOver(state, 'unavailable');
   const listed = isKeysOnly || places.length <= LISTED_CLINICS_MAX ? places : [];

@@ -73,8 +73,8 @@ export function isAboutRecords({ question }: DialogueState): boolean {
 }
 
 /** A caller can remember three choices. One who has only keys would need too many pages of three. */
-export function pageSizeOf({ isKeysOnly }: Pick<World, 'isKeysOnly'>): number {
-  return isKeysOnly ? 7 : 3;
+export function pageSizeOf({ isKeysOnly }: Pick<World, 'isKeysOnly'>, question?: Question): number {
+  return isKeysOnly || question?.isKeyMenu ? 7 : 3;
 }
 
 /** Returns the slots that the patient has before them, or has just turned down, in the order of time. */

@@ -26,6 +26,7 @@ const READ_BACK = reply('readBackBook', 'confirm', 'yes', 'no');
 async function open(script: readonly AssistantReply[], canListen = true) {
   const inputs: string[] = [];
   const caller = new IvrCaller(async (name, { input, isKeysOnly }) => {
+    if (name === 'assistantVocabulary') return { words: [] };
     if (name !== 'assistantTurn') return { outcome: name === 'enterCode' ? 'verified' : 'matched' };
     const { kind, text, choice, isEarly } = input as Record<string, string | undefined>;
     const marks = [inputs.length > 0 && isEarly && 'early', isKeysOnly && 'keys'].filter(Boolean);
@@ -189,6 +190,90 @@ spec('the assistant step', (it) => {
     const later = await ask(SLOTS, SLOTS);
     await later.caller.say('孩子发烧了');
     assert.equal([opening.caller.queued, later.caller.queued, later.inputs.length], ['fever-clinic', '', 2]);
+  });
+
+  it('names the emergency key before it invites the caller to speak', async () => {
+    const { caller, played } = await open([]);
+    await caller.listen();
+    assert.equal(played, ['ivrWelcome', 'ivrKeys', 'ivrAssistant']);
+  });
+
+  it('asks about an emergency that only the bias has heard, at every question, and escalates on silence', async () => {
+    for (const next of ['ask', 'confirm', 'identify', 'code'] as const) {
+      const { caller, inputs } = await ask(reply('readBackBook', next, 'yes'));
+      await caller.say({ text: '商行', asKeyword: '胸痛' });
+      assert.equal([caller.position?.urgency, caller.queued, inputs], ['asking', '', [REQUEST]], next);
+      await caller.wait(8000);
+      assert.ok(caller.node.control.queue.waiting[0]?.emergency, next);
+    }
+  });
+
+  it('asks once for the key if it misses the reply about an emergency', async () => {
+    for (const [last, isEmergency] of [
+      ['二', false],
+      ['按一', true],
+      ['部紧挤', true],
+    ] as const) {
+      const { caller, played } = await open([SLOTS, SLOTS]);
+      await caller.say({ text: '口腔科', asKeyword: '抽搐' });
+      await caller.wait(5000);
+      await caller.say('部紧挤');
+      await caller.wait(3000);
+      await caller.say(last);
+      await caller.wait(2000);
+      assert.equal(
+        [
+          played.filter((name) => name === 'ivrUrgencyKeys').length,
+          caller.node.control.queue.waiting[0]?.emergency !== undefined,
+        ],
+        [1, isEmergency],
+        last,
+      );
+    }
+  });
+
+  it('takes a route that only the bias has heard if the caller confirms it, and otherwise the request', async () => {
+    for (const [answer, isRouted] of [
+      ['2', true],
+      ['是的', true],
+      ['3', false],
+      ['不是', false],
+      ['', false],
+    ] as const) {
+      const { caller, inputs } = await open([SLOTS]);
+      await caller.say({ text: '挂郭秀兰医生', asKeyword: '挂郭秀兰低烧' });
+      assert.equal([caller.queued, inputs], ['', []]);
+      await (answer.length > 1 ? caller.say(answer) : caller.press(answer));
+      await caller.wait(answer === '' ? 11_000 : 500);
+      assert.equal([caller.queued, inputs], isRouted ? ['fever-clinic', []] : ['', ['挂郭秀兰医生']], answer);
+    }
+  });
+
+  it('takes spoken keys in the menus, and a dictated number, date and code', async () => {
+    const { caller, inputs } = await open([reply('item', 'code'), SLOTS]);
+    await caller.wait(10_000);
+    for (const text of ['按二', '幺三七零零', '幺三七零零零', '一九五零年二月三日', '三', '幺零九七三五'])
+      await caller.say(text);
+    assert.equal(inputs, ['book keys', 'identified keys']);
+    await caller.listen();
+    await caller.say('按零');
+    assert.is(caller.queued, 'reception');
+  });
+
+  it('asks for keys after a date that stays incomplete', async () => {
+    const { caller, played } = await ask(reply('item', 'identify'));
+    await caller.press('#');
+    await caller.say('一九八零年五月');
+    played.length = 0;
+    await caller.wait(10_000);
+    assert.equal(played, ['ivrNotCaught', 'ivrEnterBirthDate', 'ivrEmergencyStar']);
+  });
+
+  it('does not take the echo of a key for the key', async () => {
+    const { caller, inputs } = await ask(SLOTS, SLOTS);
+    await caller.say('按二');
+    await caller.listen();
+    assert.equal(inputs, [REQUEST]);
   });
 
   it('checks the identity and the SMS code by keys, and saves no digit', async () => {

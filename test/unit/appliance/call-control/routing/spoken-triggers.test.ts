@@ -211,6 +211,42 @@ spec('a spoken emergency phrase', (it) => {
 });
 
 spec('other speech in a queue', (it) => {
+  it('asks about an emergency that only the bias has heard, and escalates on silence', async () => {
+    const { dial, say, wait, queued, node } = openNode();
+    await dial(MAIN);
+    await say('', { asKeyword: '我爸昏迷了' });
+    await wait(10_000);
+    assert.equal([queued(), node.played.includes('ivrIsUrgent')], ['reception', true]);
+    await wait(21_000);
+    assert.is(queued(), 'question');
+  });
+
+  it('moves a caller on a phrase that only the bias has heard after key 2, and on no other reply', async () => {
+    for (const [reply, afterMs, department] of [
+      ['2', 0, 'fever-clinic'],
+      ['按二', 0, 'fever-clinic'],
+      ['不是', 0, 'reception'],
+      ['二', 30_000, 'reception'],
+    ] as const) {
+      const { dial, say, press, wait, queued, node } = openNode();
+      await dial(MAIN);
+      await say('郭秀兰医生', { asKeyword: '郭秀兰低烧' });
+      await wait(8000 + afterMs);
+      assert.equal([queued(), node.played.includes('ivrIfSo')], ['reception', true]);
+      await (reply === '2' ? press(reply) : say(reply));
+      assert.is(queued(), department, reply);
+    }
+  });
+
+  it('takes a spoken key of the queue only with the word for pressing it', async () => {
+    const { dial, say, queued } = openNode();
+    await dial(MAIN);
+    await say('三');
+    assert.is(queued(), 'reception');
+    await say('按三');
+    assert.is(queued(), 'fever-clinic');
+  });
+
   it('moves a caller with a fever, and keeps the priority', async () => {
     const { dial, say, queued, call } = openNode();
     await dial(MAIN, PRIORITY_PATIENT);

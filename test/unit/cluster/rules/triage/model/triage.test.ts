@@ -1,5 +1,5 @@
 import { Converter } from 'opencc-js';
-import { hotwordsOf } from '#appliance/call-control/routing/spoken-triggers.js';
+import { listKeywords } from '#appliance/call-control/speech/keywords.js';
 import { EMERGENCY_PHRASES } from '#cluster/rules/triage/model/default-phrases.js';
 import { TRAINING_SENTENCES } from '#cluster/rules/triage/model/training/index.js';
 import type { TriageCategory, TriagePolicy, Verdict } from '#cluster/rules/triage/model/triage-types.js';
@@ -318,7 +318,7 @@ spec('triage with the rules', (it) => {
 
   it("gives the recogniser the hospital's own phrases ahead of the recommended ones", () => {
     const rules = SHIPPED_POLICY.rules.map((rule) => ({ ...rule, keywords: [...rule.keywords, '蓝色代码'] }));
-    assert.is(hotwordsOf(rules)[0], '蓝色代码');
+    assert.equal(listKeywords(rules).slice(4, 6), ['腹痛', '蓝色代码']);
   });
 
   it('lets the model raise a verdict, but never lower one or escalate on its own', () => {
