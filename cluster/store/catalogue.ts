@@ -1,4 +1,5 @@
 /** The rules of every table, collected from tables/. Pure. */
+import type { Statement } from './store-port.js';
 import type { MergeRule, TableRules } from './table-rules.js';
 import { FEATURE_TABLES } from './tables/index.js';
 
@@ -30,6 +31,13 @@ export function findMergeRule(name: string): MergeRule | undefined {
 export const ENCRYPTED_FIELDS = [...new Set(TABLES.flatMap(({ encrypted }) => encrypted))];
 
 export const BEFORE_RESTORE = TABLES.flatMap(({ beforeRestore }) => beforeRestore ?? []);
+
+export const AFTER_LOSS = TABLES.flatMap(({ afterLoss }) => afterLoss ?? []);
+
+/** Returns the statements of `BEFORE_RESTORE` or `AFTER_LOSS`. */
+export function atTime(rules: readonly string[], nowWallMs: number): readonly Statement[] {
+  return rules.map((sql) => (sql.includes('?1') ? [sql, nowWallMs] : [sql]));
+}
 
 /** The rows of the other tables are derived or describe the present, and some code relies on their deletion. */
 export function honoursHolds({ merge, restore }: Pick<TableRules, 'merge' | 'restore'>): boolean {

@@ -27,6 +27,8 @@ export interface TableRules<Field extends string = string> {
   readonly restore: 'records' | 'protections' | 'settings' | 'separately' | 'never';
   /** Removes unfinished work from the copy of the backup. It has been finished or cancelled since, and must not start again. */
   readonly beforeRestore?: string;
+  /** Runs in a store that has lost what happened after the backup. In both statements, `?1` is the current time. */
+  readonly afterLoss?: string;
   /** The fields, as `table.name`, whose ciphertexts the table holds. A sealed table has at most one. */
   readonly encrypted: readonly Field[];
   /** Exceptions to the re-encryption, which searches every text column for ciphertexts and suspends the triggers. */

@@ -307,8 +307,8 @@ export function restorePlan(services: BackupServices): Plan {
       return restorer.restoreConfiguration(isStoreLost, `restore ${backup.manifest.backupId}`);
     }),
     withBackup('restoreRecords', async (backup, { signal }) => {
-      const [restorer] = await prepare(backup, signal);
-      const findings = await restorer.restoreRecords();
+      const [restorer, isStoreLost] = await prepare(backup, signal);
+      const findings = await restorer.restoreRecords(isStoreLost);
       await close();
       services.verifyAudit();
       return findings;

@@ -6,7 +6,14 @@ import type { Clock } from '#cluster/base/clock.js';
 import { dropOtherPeople, dropRemoved, flattenMerges } from '#cluster/dr/merge-patients.js';
 import { dropErased } from '#cluster/dr/merge-protections.js';
 import { comparePages, planMerge, readTables, type Table } from '#cluster/dr/salvage.js';
-import { BEFORE_RESTORE, ENCRYPTED_FIELDS, findMergeRule, findTable } from '#cluster/store/catalogue.js';
+import {
+  AFTER_LOSS,
+  atTime,
+  BEFORE_RESTORE,
+  ENCRYPTED_FIELDS,
+  findMergeRule,
+  findTable,
+} from '#cluster/store/catalogue.js';
 import {
   CALL_KINDS,
   CONFIG_FIELD,
@@ -229,7 +236,7 @@ export class Restorer {
   }
 
   /** Adds the CDRs, audit entries and other records that the store lacks. */
-  async restoreRecords(): Promise<Findings> {
+  async restoreRecords(isStoreLost = false): Promise<Findings> {
     const { backup, store, createdWallMs, clock } = this.#options;
     await this.#dropUnfinished();
     if (store.archive !== undefined) await dropArchived(store.archive, new Store(backup, clock, DEADLINE_MS));
@@ -253,7 +260,10 @@ export class Restorer {
       WHERE entry_id IN (SELECT entry_id FROM ${open})`;
     await backup.execute([[close, createdWallMs]], DEADLINE_MS);
     const closedCallbacks = waiting.length - Number(known?.count);
+    // The features work on the rows as they arrive, so they are told both before and afterwards.
+    if (isStoreLost) await this.#runRules(this.#store, AFTER_LOSS);
     const restoredRows = await this.#copyTables('records');
+    if (isStoreLost) await this.#runRules(this.#store, AFTER_LOSS);
     await flattenMerges(this.#store);
     // The restored values may be in the other cryptography profile.
     await this.#store.execute([RESTART_REENCRYPTION], DEADLINE_MS);
@@ -301,10 +311,11 @@ export class Restorer {
   }
 
   #dropUnfinished(): Promise<void> {
-    return this.#options.backup.execute(
-      BEFORE_RESTORE.map((sql) => [sql]),
-      DEADLINE_MS,
-    );
+    return this.#runRules(this.#options.backup, BEFORE_RESTORE);
+  }
+
+  #runRules(store: StorePort, rules: readonly string[]): Promise<void> {
+    return store.execute(atTime(rules, Math.floor(this.#options.clock.wallMs())), DEADLINE_MS);
   }
 
   /** @returns The number of rows that were added or changed. */

@@ -139,8 +139,10 @@ export const CAMPAIGNS_TABLES = defineTables({
         plan: planRecipient,
       },
       restore: 'records',
+      // A reminder that is not due yet cannot have gone out since the backup.
       beforeRestore: `UPDATE campaign_recipients SET news = NULL, delivery_id = NULL, state = 'unknown', result = 'noOutcome',
-    problem = 'restored from a backup' WHERE state IN ('waiting', 'queued', 'sent') OR result = 'held'`,
+    problem = 'restored from a backup' WHERE state IN ('queued', 'sent') OR result = 'held' OR (state = 'waiting'
+      AND (due_wall_ms <= ?1 OR campaign_id NOT IN (SELECT id FROM campaigns WHERE kind IN ('appointment', 'followUp'))))`,
       encrypted: ['campaign_recipients.sealed'],
       hashes: {
         columns: ['number_hash'],

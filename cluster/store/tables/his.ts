@@ -371,6 +371,7 @@ export const HIS_TABLES = defineTables({
       restore: 'records',
       // Patients may have been told of a change after the backup was made.
       beforeRestore: "DELETE FROM his_cursors WHERE feed = 'baseline'",
+      afterLoss: "INSERT OR REPLACE INTO his_cursors (feed, wall_ms) VALUES ('restored', ?1)",
       encrypted: [],
     },
     his_polled: {
@@ -381,7 +382,15 @@ export const HIS_TABLES = defineTables({
       restore: 'records',
       encrypted: [],
     },
-    his_polls: { content: 'data', retention: 'bounded', merge: 'ignore', restore: 'never', encrypted: [] },
+    his_polls: {
+      content: 'data',
+      retention: 'bounded',
+      merge: 'ignore',
+      restore: 'never',
+      // A poll may have run before the backup's records were added. It must compare those with the HIS too.
+      afterLoss: 'DELETE FROM his_polls',
+      encrypted: [],
+    },
     his_poll_lease: {
       content: 'data',
       retention: 'bounded',

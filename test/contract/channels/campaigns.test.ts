@@ -2,7 +2,7 @@
 import { readCampaigns } from '#appliance/business/channels/campaigns/index.js';
 import { countMessages, listOptOuts, setOptOut } from '#appliance/business/channels/sms/index.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import { BEFORE_RESTORE } from '#cluster/store/catalogue.js';
+import { atTime, BEFORE_RESTORE } from '#cluster/store/catalogue.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { CampaignScene, HOUR_MS, REMINDER } from '#test/support/business/campaign-scene.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
@@ -360,10 +360,7 @@ spec('campaigns', { deadlineMs: 90_000 }, (it, before) => {
       nodes.map((node) => node.transactions),
       transactions,
     );
-    await store.execute(
-      BEFORE_RESTORE.map((sql) => [sql]),
-      5000,
-    );
+    await store.execute(atTime(BEFORE_RESTORE, scene.nowWallMs), 5000);
     for (const node of nodes) node.isServing = true;
     await scene.until(id, { 'unknown noOutcome': 2 }, 'stopped');
     assert.equal(receivedBy(scene), []);

@@ -3,7 +3,7 @@ import { CampaignsFeature } from '#appliance/business/channels/campaigns/feature
 import { readSmsSettings, saveSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { addDays, dayOf, instantOf } from '#cluster/base/calendar.js';
 import { seededRng, type Rng } from '#cluster/base/rng.js';
-import { BEFORE_RESTORE } from '#cluster/store/catalogue.js';
+import { atTime, BEFORE_RESTORE } from '#cluster/store/catalogue.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { BusinessNode } from '#test/support/business/business-node.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
@@ -204,7 +204,7 @@ spec('telling patients what has changed', { deadlineMs: 120_000 }, (it, before) 
       for (const one of [...a.features, ...b.features]) if (one instanceof CampaignsFeature) await one.stop();
       await send(1, CANCELLED);
       await send(2, { days: 9 });
-      for (const sql of statements) await store.execute([[sql]], 5000);
+      for (const statement of atTime(statements, scene.nowWallMs)) await store.execute([statement], 5000);
       // A restore pauses the campaigns.
       await scene.control(id, 'resume');
       scene.add(new BusinessNode(t, store, async () => his.createAdapter(true)));

@@ -92,7 +92,7 @@ spec('the table catalogue', { deadlineMs: DEADLINE_MS }, (it, before) => {
     await run(store, [
       'UPDATE key_destructions SET certificate = NULL',
       'UPDATE expired_recordings SET erased_wall_ms = NULL, call_id = (SELECT call_id FROM key_destruction_calls)',
-      ...BEFORE_RESTORE,
+      ...BEFORE_RESTORE.map((sql) => sql.replaceAll('?1', '0')),
     ]);
     const left = await listFilled(store);
     for (const name of ['key_destruction_calls', 'key_destructions', 'expired_recordings'])

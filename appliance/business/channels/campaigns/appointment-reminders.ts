@@ -75,6 +75,8 @@ export class AppointmentReminders {
       smsTemplate: sms.getTemplate(settings.templateId),
       nowWallMs: now,
       fromWallMs,
+      restoredWallMs: await his.readRestoredWallMs(),
+      resumedWallMs: campaign.changedWallMs,
       // The index finds appointments by their UTC day, and the next enrolment skips this one's last day.
       endWallMs: isList ? 0 : (Math.floor(toWallMs / DAY_MS) + 1) * DAY_MS,
     };

@@ -31,7 +31,7 @@ import { ClinicCancellations } from './clinic/clinic-cancellations.js';
 import { StoppedSessions } from './clinic/stopped-sessions.js';
 import { checkOutbox } from './contact-check.js';
 import { keepHouse } from './housekeeping.js';
-import { applyEdit } from './model/settings.js';
+import { applyEdit, followsHis } from './model/settings.js';
 import { OBSTACLE_HINTS } from './model/obstacles.js';
 import { readObstacles } from './read-campaigns.js';
 import { readList } from './read-list.js';
@@ -329,6 +329,8 @@ export class CampaignsFeature implements Feature {
     if (obstacle === 'noCorrection' && action === 'start') throw noCorrection();
     if (obstacle !== null && obstacle !== 'noCorrection')
       throw invalid(obstacle === 'noAppointments' ? 'kind' : 'channels', OBSTACLE_HINTS[obstacle].en);
+    if (!isHalted && followsHis(campaign.settings) && (await this.#parts.his.isBehindHis()))
+      throw invalid('kind', campaignHints.behindHis.en);
     if (action === 'sendWithheld' || action === 'discardWithheld') await recipients.decideWithheld(request);
     else
       await campaigns.control(

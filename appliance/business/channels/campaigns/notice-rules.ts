@@ -33,6 +33,18 @@ export function findWithholding(
 }
 
 /**
+ * Whether a reminder may have gone out between the backup and its restore, which has left no record of it.
+ * @param resumedWallMs When the campaign was last started or resumed. A later change of the appointment is news.
+ */
+export function mayBeRepeat(
+  { dueWallMs, content }: Pick<Recipient, 'dueWallMs' | 'content'>,
+  changedWallMs: number,
+  { restoredWallMs, resumedWallMs }: Readonly<Record<'restoredWallMs' | 'resumedWallMs', number>>,
+): boolean {
+  return content.corrects === undefined && dueWallMs <= restoredWallMs && changedWallMs <= resumedWallMs;
+}
+
+/**
  * Whether so many appointments have changed that the HIS may be at fault. Each counts once, on however many channels.
  * @param notices The new ones and the stored ones, of all campaigns.
  */

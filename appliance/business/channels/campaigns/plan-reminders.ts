@@ -22,6 +22,7 @@ import {
   decideTask,
   findWithholding,
   isMassChange,
+  mayBeRepeat,
   type Task,
 } from './notice-rules.js';
 import type { Contact, Content, Recipient } from './recipient-store.js';
@@ -39,6 +40,9 @@ import {
 interface Round extends ReminderRound {
   /** Earlier appointments get no reminder. */
   readonly fromWallMs: number;
+  /** See `mayBeRepeat`. */
+  readonly restoredWallMs: number;
+  readonly resumedWallMs: number;
 }
 
 interface Comparison extends Round {
@@ -188,6 +192,7 @@ async function listMessages(
       content: { ...reminder.content, plannedWallMs: nowWallMs, ...(withheldFor && { withheldFor }) },
     }),
     channel,
+    mayBeRepeat: mayBeRepeat(reminder, indexed.changedWallMs, round),
     key: keyOf(parts, campaignId, appointment, reminder),
     patientRef: schedule.ref,
     voidedIds: voided.map(({ id }) => id),

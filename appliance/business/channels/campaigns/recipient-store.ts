@@ -66,6 +66,8 @@ export interface Contact {
   /** For a recipient that changes its channel. Its ID keeps the channel that it was added for. */
   readonly firstChannel?: CampaignChannel;
   readonly isDeceased?: boolean;
+  /** It is added with an unknown outcome and not sent, so that a later change is still told. */
+  readonly mayBeRepeat?: boolean;
 }
 
 export interface Recipient {
@@ -111,9 +113,10 @@ const SELECT = `SELECT id, campaign_id AS campaignId, revision, channel, state, 
 const HAS_CAMPAIGN = 'EXISTS (SELECT 1 FROM campaigns c WHERE c.id = campaign_id)';
 /** A reminder is due again if its appointment is booked again, or a death was recorded in error. */
 const IS_REVIVABLE = "result IN ('appointmentChanged', 'deceased')";
+const RESTORED = { state: 'unknown', result: 'noOutcome', problem: 'restored from a backup' };
 const ADD = `INSERT INTO campaign_recipients
-    (campaign_id, changed_wall_ms, id, channel, state, result, number_hash, patient_ref, due_wall_ms, expires_wall_ms, sealed)
-  SELECT ?, ?, ${given('id', 'channel', 'state', 'result', 'hash', 'patientRef', 'due', 'expires', 'sealed')}
+    (campaign_id, changed_wall_ms, id, channel, state, result, problem, number_hash, patient_ref, due_wall_ms, expires_wall_ms, sealed)
+  SELECT ?, ?, ${given('id', 'channel', 'state', 'result', 'problem', 'hash', 'patientRef', 'due', 'expires', 'sealed')}
   FROM json_each(?) given
   WHERE (SELECT state = 'preparing' OR (state = 'running' AND kind <> 'broadcast') FROM campaigns WHERE campaigns.id = ?)
   ON CONFLICT (id) DO UPDATE SET state = excluded.state, result = excluded.result, revision = revision + 1,
@@ -241,7 +244,18 @@ export class RecipientStore {
         const result = isDeceased ? 'deceased' : findObstacle(content.number, channel);
         const open = isWithheld ? 'cancelled' : 'waiting';
         const state = isDeceased ? 'cancelled' : result === undefined ? open : 'failed';
-        return { id: idOf(contact, listed), channel, state, result, hash, patientRef, due, expires, sealed };
+        const row = {
+          id: idOf(contact, listed),
+          channel,
+          state,
+          result,
+          hash,
+          patientRef,
+          due,
+          expires,
+          sealed,
+        };
+        return state === 'waiting' && contact.mayBeRepeat === true ? { ...row, ...RESTORED } : row;
       });
     });
     return [ADD, campaignId, nowOf(this.#context.clock), JSON.stringify(rows), campaignId];

@@ -109,6 +109,7 @@ async function decideInvitation(
   parts: FollowUpParts,
   settings: FollowUpSettings,
   contact: Contact,
+  restoredWallMs: number,
 ): Promise<Contact | Invitation> {
   const { patients, clock, timeZone } = parts;
   const nowWallMs = nowOf(clock);
@@ -116,6 +117,9 @@ async function decideInvitation(
     contact.plan.channels.includes(one),
   );
   if (channels.length === 0) return postpone(contact, Infinity);
+  // The lost site may have invited the patient, and have had the answers. Only a person can find that out.
+  if (contact.dueWallMs !== null && contact.dueWallMs <= restoredWallMs)
+    return { ...moveTo(contact, 'agent', nowWallMs), problem: 'restored', agentDueWallMs: nowWallMs };
   const { fromWallMs } = contactHoursAt(settings, Math.max(nowWallMs, contact.opensWallMs), timeZone);
   if (fromWallMs > nowWallMs) return postpone(contact, fromWallMs);
   const openDays = [dayOf(nowWallMs, timeZone), dayOf(contact.expiresWallMs - 1, timeZone)] as const;
@@ -148,13 +152,14 @@ async function decide(
   parts: FollowUpParts,
   settings: FollowUpSettings,
   contact: Contact,
+  restoredWallMs: number,
 ): Promise<Contact | Invitation> {
   const nowWallMs = nowOf(parts.clock);
   const { state, sessionUntilWallMs, expiresWallMs, answeredWallMs } = contact;
   if (state !== 'scheduled' && state !== 'open') return file(parts, contact);
   // A patient who is answering is neither interrupted nor invited again.
   if (sessionUntilWallMs > nowWallMs) return { ...contact, dueWallMs: sessionUntilWallMs };
-  if (expiresWallMs > nowWallMs) return decideInvitation(parts, settings, contact);
+  if (expiresWallMs > nowWallMs) return decideInvitation(parts, settings, contact, restoredWallMs);
   const closed = { ...contact, agentDueWallMs: null };
   return answeredWallMs === null
     ? { ...closed, state: 'missed', dueWallMs: null }
@@ -223,9 +228,10 @@ export async function handleDueContacts(parts: FollowUpParts): Promise<boolean> 
     return true;
   }
   const deliveryIds = JSON.stringify(due.map(({ deliveryId }) => deliveryId));
-  const [settings, unsent] = await Promise.all([
+  const [settings, unsent, restoredWallMs] = await Promise.all([
     readFollowUpSettings(parts),
     store.read([UNSENT, deliveryIds, deliveryIds]),
+    parts.his.outreach.readRestoredWallMs(),
   ]);
   const decided = await Promise.all(
     due.map((contact) => {
@@ -234,6 +240,7 @@ export async function handleDueContacts(parts: FollowUpParts): Promise<boolean> 
         parts,
         settings,
         wasUnsent ? { ...contact, step: contact.step - 1, deliveryId: null } : contact,
+        restoredWallMs,
       );
     }),
   );

@@ -239,6 +239,22 @@ export class OutreachIndex {
     return row?.wall_ms ?? wallMs;
   }
 
+  /**
+   * Returns when a backup was last restored into a store that had been lost, or else 0. A message that was due by then may
+   * have been sent without a trace.
+   */
+  async readRestoredWallMs(): Promise<number> {
+    const [row] = await this.#context.store.read(["SELECT wall_ms FROM his_cursors WHERE feed = 'restored'"]);
+    return row?.wall_ms ?? 0;
+  }
+
+  /** Whether the appointments may still be those of such a backup, because their list has not been polled to its end. */
+  async isBehindHis(): Promise<boolean> {
+    if (!this.#parts.directory.pollsAppointments || (await this.readRestoredWallMs()) === 0) return false;
+    const sql = "SELECT 1 FROM his_polls WHERE feed = 'pollAppointments' AND NOT is_first";
+    return (await this.#context.store.read([sql])).length === 0;
+  }
+
   /** Whether the appointment was cancelled through Wardline, which then tells the patient the outcome. */
   async hasCancelled(
     { ref, mergedRefs }: IndexedPatient,

@@ -132,7 +132,11 @@ export class PatientDirectory {
 
   /** Whether the index has the appointments of all patients. A platform may push them without pushing patients. */
   get hasAppointmentFeed(): boolean {
-    return this.#feedsOf(FEEDS.appointment).length > 0 || this.#feedsOf('pollAppointments').length > 0;
+    return this.#feedsOf(FEEDS.appointment).length > 0 || this.pollsAppointments;
+  }
+
+  get pollsAppointments(): boolean {
+    return this.#feedsOf('pollAppointments').length > 0;
   }
 
   /** Whether the index has all appointments of the day that is so many days ahead. */

@@ -185,6 +185,10 @@ export const messages = {
   'followUpProblem.noNumber': { en: 'The HIS has no phone number', zh: 'HIS 中没有电话号码' },
   'followUpProblem.notMobile': { en: 'Not a mobile number', zh: '不是手机号码' },
   'followUpProblem.noSms': { en: 'SMS or the address of links is not set up', zh: '未配置短信或链接地址' },
+  'followUpProblem.restored': {
+    en: 'Restored from a backup: the patient may have been invited already, so an agent must call',
+    zh: '从备份恢复：患者可能已收到过邀请，需人工随访',
+  },
   'followUpProblem.cannotVerify': {
     en: 'The date of birth cannot identify the patient; an agent must call',
     zh: '仅凭出生日期无法确认身份，需人工随访',

@@ -6,6 +6,10 @@ export const campaignHints = defineHints('campaign', {
     en: 'No HIS interface polls or receives the appointments of all patients. Have an operator add that to an interface, or import a list.',
     zh: '没有任何 HIS 接口轮询或接收全部患者的预约。请运维人员在 HIS 接口中添加，或改为导入名单。',
   },
+  behindHis: {
+    en: 'The appointments have not been read from the HIS since the restore, so some may be cancelled or moved. Try again in a few minutes, or have an operator check the HIS interface.',
+    zh: '从备份恢复后尚未从 HIS 读取预约，部分预约可能已取消或改期。请几分钟后重试，或请运维人员检查 HIS 接口。',
+  },
   noEncounters: {
     en: 'No HIS interface polls or receives discharges and visits. Have an operator add that to an interface.',
     zh: '没有任何 HIS 接口轮询或接收出院和就诊记录。请运维人员在 HIS 接口中添加。',

@@ -25,6 +25,7 @@ export const CONTACT_PROBLEMS = [
   'wrongNumber',
   'noInterface',
   'otherPerson',
+  'restored',
 ] as const;
 export type ContactProblem = (typeof CONTACT_PROBLEMS)[number];
 

@@ -45,6 +45,7 @@ cases(
         isReady: async () => true,
         readScope: async () => ({ version: 1 }),
         readBaseline: async () => 0,
+        readRestoredWallMs: async () => 0,
         listWithAppointments: async () => ['due'],
         listWithBookings: async () => ['booked'],
         listWithChangedAppointments: async () => changed,

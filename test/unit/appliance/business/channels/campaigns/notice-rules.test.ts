@@ -3,6 +3,7 @@ import {
   decideTask,
   findWithholding,
   isMassChange,
+  mayBeRepeat,
 } from '#appliance/business/channels/campaigns/notice-rules.js';
 import type { Content, Recipient } from '#appliance/business/channels/campaigns/recipient-store.js';
 import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
@@ -227,5 +228,28 @@ cases(
     ['is none if the ID is the same after all', { now: { ...ANOTHERS, link: at(20).link } }, 'none'],
     ['is none after a cancellation', { later: [CANCELLATION] }, 'none'],
     ['is none without a reminder', { first: null }, 'none'],
+  ],
+);
+
+cases(
+  'a reminder after a restore at time 50, in a campaign that was resumed at 70,',
+  ({
+    dueWallMs = 50,
+    changedWallMs = 70,
+    corrects,
+  }: {
+    dueWallMs?: number;
+    changedWallMs?: number;
+    corrects?: object;
+  }) =>
+    mayBeRepeat({ dueWallMs, content: { corrects } as Content }, changedWallMs, {
+      restoredWallMs: 50,
+      resumedWallMs: 70,
+    }),
+  [
+    ['may be a repeat if it was due by then', {}, true],
+    ['is none if it is due later', { dueWallMs: 51 }, false],
+    ['is none if its appointment is newer than the resumption', { changedWallMs: 71 }, false],
+    ['is none if it is a correction, about which a person is asked', { corrects: {} }, false],
   ],
 );
