@@ -10,7 +10,7 @@ import { MONITORING_CONTRACT } from './monitoring.js';
 import { ADDRESS_CONTRACT } from './addresses.js';
 import { NETWORK_CONTRACT } from './network.js';
 import { array, boolean, number, oneOf, optional, text } from '../base/params.js';
-import { SITE_SETTINGS_CONTRACT } from './site-settings.js';
+import { FILE_SETTINGS_CONTRACT, SITE_SETTINGS_CONTRACT } from './site-settings.js';
 import { shareLocation } from './share.js';
 import { UPGRADE_CONTRACT } from './upgrade.js';
 import type { StartFinding } from '../schema/start-check.js';
@@ -109,6 +109,7 @@ export const HOST_CONTRACT = {
   ...ADDRESS_CONTRACT,
   ...UPGRADE_CONTRACT,
   ...SITE_SETTINGS_CONTRACT,
+  ...FILE_SETTINGS_CONTRACT,
   /** Replaces the addresses and networks from which the firewall admits media. They survive a reload and a reboot. */
   setMediaNetworks: method({ networks: array(text(18)) }).returns<null>(),
   /** Turns speech recognition off or on and, with `packId`, switches to that speech pack. Returns the pack in use. */

@@ -4,7 +4,7 @@
  */
 import type { Signature } from '../pki/signature.js';
 import { method, type Done, type Method, type ParamsOf } from '../base/contract.js';
-import { array, integer, object, string, text, type Bytes } from '../base/params.js';
+import { anyValue, array, integer, object, string, text, type Bytes } from '../base/params.js';
 import {
   ARCHIVE_CONTRACT,
   type KeyPacket,
@@ -84,6 +84,15 @@ export const REPLICATION_CONTRACT = {
 };
 
 export type ReplicationContract = typeof REPLICATION_CONTRACT;
+
+/** Only for the host service of the recorder's own node, which encrypts the settings for a backup. */
+export const S3_BACKUP_CONTRACT = {
+  datedS3: method({}).returns<DatedS3Settings>(),
+  /** Takes what `datedS3` once returned, unless this node's settings are newer. Returns those that apply. */
+  adoptS3: method({ dated: anyValue }).returns<DatedS3Settings>(),
+};
+
+export type S3BackupContract = typeof S3_BACKUP_CONTRACT;
 
 /** Only for the partner's recorder. */
 export const PARTNER_KEYS_CONTRACT = {

@@ -1,6 +1,6 @@
 /** The host service's methods for the settings that root applies on every machine (ops/settings). */
 import { method } from '../base/contract.js';
-import { anyValue, array, text } from '../base/params.js';
+import { anyValue, array, string, text } from '../base/params.js';
 
 export interface SettingsStatus {
   /** False if the site's configs were written by hand. No setting can be changed then. */
@@ -24,6 +24,35 @@ export interface CertificateSummary {
 /** By name, without secrets and defaults. `shown` is null for a setting that was removed. */
 export type MadeSettings = Readonly<Record<string, { readonly version: number; readonly shown: unknown }>>;
 
+/** What a backup holds of these settings and of the recorders' S3 tier. */
+export interface EncryptedSettings {
+  /** Only root can decrypt it. Null if the site's configs were written by hand. */
+  readonly encrypted: string | null;
+  readonly made: MadeSettings;
+}
+
+type MachineSettingName =
+  | 'addresses'
+  | 'interfaces'
+  | 'network'
+  | 'ups'
+  | 'nodeFile'
+  | 'speechServer'
+  | 'releaseKeys'
+  | 'token'
+  | 'unlocking';
+
+/** The settings in a machine's files, as text without secrets. A setting that is not made has the empty text. */
+export interface FileSettings {
+  readonly machine: Readonly<Record<MachineSettingName, string>>;
+  /** By the path of the field. */
+  readonly siteFile: Readonly<Record<string, string>>;
+  readonly telephonyFile: Readonly<Record<string, string>>;
+}
+
+/** For this machine or, in a site made by `wardline init`, any other. */
+export const FILE_SETTINGS_CONTRACT = { fileSettings: method({ hostId: text(8) }).returns<FileSettings>() };
+
 /** The value null removes the setting. */
 const change = { name: text(32), value: anyValue };
 
@@ -40,6 +69,14 @@ export const SITE_SETTINGS_CONTRACT = {
   checkSetting: method(change).returns<{ readonly shown: unknown }>(),
   /** Tests and saves a value. `readSettings` shows when the machines have applied it. */
   changeSetting: method(change).returns<{ readonly shown: unknown }>(),
+  backUpSettings: method({}).returns<EncryptedSettings>(),
+  /**
+   * Saves the settings of a backup, each by its rule. Safe to repeat.
+   * @returns The names of those that now equal the backup's, and of those that do not. Null if root lacks the key.
+   */
+  restoreSettings: method({ encrypted: string }).returns<Readonly<
+    Record<'restored' | 'kept', readonly string[]>
+  > | null>(),
 };
 
 export type SiteSettingsContract = typeof SITE_SETTINGS_CONTRACT;

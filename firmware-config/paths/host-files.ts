@@ -10,7 +10,7 @@ export function hostFiles({
 }
 
 /** The site's membership, which only root can read. It is empty on a site whose configs were written by hand. */
-export function membershipFolder(node: NodeConfig): string {
+export function membershipFolder(node: Pick<NodeConfig, 'paths'>): string {
   return dataPath(node.paths, 'site');
 }
 

@@ -1,6 +1,6 @@
 /**
  * Writes and opens backup files. A backup is a signed and encrypted OpenPGP message that holds a gzipped tar archive of
- * `manifest.json`, `sealed-rows.json`, `prompts/<SHA-256>.wav` and `store.sqlite`, in that order.
+ * `manifest.json`, `sealed-rows.json`, `settings.json`, `prompts/<SHA-256>.wav` and `store.sqlite`, in that order.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -26,6 +26,7 @@ import { ID_PATTERN, type BackupFolder } from './backup-folder.js';
 import type { BackupHost } from './backup-host.js';
 import { backupErrors } from './errors.js';
 import { loadOpenPgp } from './recovery-kit.js';
+import type { SettingsBackup, SettingsBackupPort } from './settings-backup-port.js';
 import { startTrialStore, type TrialStore } from './trial-store.js';
 
 /** The custom prompts on this node, by SHA-256. */
@@ -40,6 +41,7 @@ export interface BackupFileOptions {
   readonly folder: BackupFolder;
   readonly prompts: PromptFiles;
   readonly seals: Seals;
+  readonly siteSettings: SettingsBackupPort;
   readonly release: string;
   readonly clock: Clock;
 }
@@ -56,6 +58,8 @@ const MANIFEST = {
   sealedBytes: schema.integer(0),
   /** Without it, release 1.3.0 would restore the rows without checking their proofs. */
   hasProofs: schema.optional(schema.boolean),
+  /** Absent in a backup of release 1.3. */
+  hasSettings: schema.optional(schema.boolean),
   prompts: schema.array(schema.text(64)),
 };
 type Manifest = schema.ObjectOf<typeof MANIFEST>;
@@ -68,6 +72,7 @@ export interface OpenedBackup {
   readonly store: StorePort;
   /** The rows that grant authority, as the panel had verified them. The copy's own may be forged. */
   readonly sealed: readonly RowVersion[];
+  readonly settings: SettingsBackup | undefined;
   readonly calls: number;
   readonly accounts: number;
   readonly readPrompt: (sha256: string) => Promise<Buffer>;
@@ -118,7 +123,7 @@ async function readCas({ login }: BackupHost): Promise<readonly string[]> {
  * @throws STORE_UNAVAILABLE
  */
 export async function writeBackupFile(
-  { host, prompts, seals, release }: BackupFileOptions,
+  { host, prompts, seals, siteSettings, release }: BackupFileOptions,
   request: Pick<Manifest, 'backupId' | 'createdWallMs'> & { readonly key: BackupKey; readonly work: string },
   signal: AbortSignal,
 ): Promise<string> {
@@ -138,6 +143,7 @@ export async function writeBackupFile(
   }
   const sealed = JSON.stringify(await exportSealed(seals));
   await writeFile(`${work}/sealed-rows.json`, sealed, { mode: 0o600 });
+  await writeFile(`${work}/settings.json`, JSON.stringify(await siteSettings.read()), { mode: 0o600 });
   const manifest: Manifest = {
     format: FORMAT,
     backupId,
@@ -148,10 +154,11 @@ export async function writeBackupFile(
     storeBytes: (await stat(`${work}/store.sqlite`)).size,
     sealedBytes: Buffer.byteLength(sealed),
     hasProofs: true,
+    hasSettings: true,
     prompts: included,
   };
   await writeFile(`${work}/manifest.json`, `${JSON.stringify(manifest, null, 2)}\n`);
-  const members = ['manifest.json', 'sealed-rows.json', 'prompts', 'store.sqlite'];
+  const members = ['manifest.json', 'sealed-rows.json', 'settings.json', 'prompts', 'store.sqlite'];
   const archive = tar(['-I', COMPRESSOR, '-cf', '-', '-C', work, ...members], signal);
   const file = createWriteStream(`${work}/backup`, { mode: 0o600, flush: true });
   await pipeline((await loadOpenPgp()).encryptBackup(archive, key), file, { signal });
@@ -251,9 +258,23 @@ export async function openBackupFile(
     const sealed = JSON.parse(
       await text(member('sealed-rows.json', manifest.sealedBytes)),
     ) as readonly RowVersion[];
+    const settings =
+      manifest.hasSettings === true
+        ? (JSON.parse(await text(member('settings.json'))) as SettingsBackup)
+        : undefined;
     const isOfOtherCa = !(await readCas(host)).includes(manifest.ca);
     signal.throwIfAborted();
-    return { ...counts, manifest, keyId, isOfOtherCa, store: trial.store, sealed, readPrompt, close };
+    return {
+      ...counts,
+      manifest,
+      keyId,
+      isOfOtherCa,
+      store: trial.store,
+      sealed,
+      settings,
+      readPrompt,
+      close,
+    };
   } catch (error) {
     await close();
     throw explain(error);

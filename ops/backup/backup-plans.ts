@@ -71,9 +71,15 @@ async function checkStore(
   }
 }
 
-export function findingsOf({ manifest, calls, accounts }: OpenedBackup): Findings {
+export function findingsOf({ manifest, calls, accounts, settings }: OpenedBackup): Findings {
   const { backupId, createdWallMs } = manifest;
-  return { backupId, backupWallMs: createdWallMs, backupCalls: calls, backupAccounts: accounts };
+  return {
+    backupId,
+    backupWallMs: createdWallMs,
+    backupCalls: calls,
+    backupAccounts: accounts,
+    ...(typeof settings?.encrypted !== 'string' && { backupLacks: 'hostSettings' }),
+  };
 }
 
 async function keep(
@@ -230,7 +236,7 @@ async function readCreationTime(store: BackupServices['store']): Promise<unknown
 
 /** Takes the parameter `backupId` or `uploadId`. */
 export function restorePlan(services: BackupServices): Plan {
-  const { keyring, store, dataKey, prompts, clock } = services;
+  const { keyring, store, dataKey, prompts, siteSettings, clock } = services;
   /** Stays open from step to step. A resumed operation opens it again. */
   let opened: OpenedBackup | undefined;
   const close = async (): Promise<void> => {
@@ -306,6 +312,20 @@ export function restorePlan(services: BackupServices): Plan {
         await prompts.put(sha256, await backup.readPrompt(sha256));
       return restorer.restoreConfiguration(isStoreLost, `restore ${backup.manifest.backupId}`);
     }),
+    {
+      ...withBackup('restoreSiteSettings', async (backup, { signal }) => {
+        const [, isStoreLost] = await prepare(backup, signal);
+        return siteSettings.restore(backup.settings, isStoreLost);
+      }),
+      continuesOnFailure: true,
+    },
+    {
+      // A certificate or a login restarts this panel. That must not happen in the middle of the records.
+      ...step(services, 'applySiteSettings', ({ signal }) =>
+        siteSettings.untilApplied(signal).then(() => ({})),
+      ),
+      continuesOnFailure: true,
+    },
     withBackup('restoreRecords', async (backup, { signal }) => {
       const [restorer, isStoreLost] = await prepare(backup, signal);
       const findings = await restorer.restoreRecords(isStoreLost);

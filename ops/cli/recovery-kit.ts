@@ -19,6 +19,7 @@ import {
   encryptKit,
 } from '../backup/recovery-kit.js';
 import { opsErrors } from '../errors.js';
+import { trustKitCa } from '../membership/settings-key.js';
 import type { SiteState } from '../membership/state-files.js';
 import { addPanelCommand, consoleUser, panelClient, printResult, type PanelOptions } from './panel.js';
 import { readSecret } from './read-secret.js';
@@ -57,6 +58,8 @@ export async function importKit(
   const files = await readKit(file, options);
   const keys = kitKeysOf(files);
   await panelClient<BackupContract>(options)('importKit', { ...keys, by: consoleUser() });
+  const caKey = files['ca/ca-key.pem'];
+  if (caKey !== undefined) await trustKitCa({ paths: DEFAULTS.paths }, caKey);
   return keyIdsOf(Object.keys(files));
 }
 

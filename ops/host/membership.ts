@@ -11,9 +11,16 @@ import { HARDWARE_PEER_CONTRACT, type HardwareContract } from '#cluster/contract
 import type { HostInspection } from '#cluster/contracts/host.js';
 import type { MembershipContract } from '#cluster/contracts/membership.js';
 import { NETWORK_CONTRACT, type NetworkContract } from '#cluster/contracts/network.js';
-import { SETTINGS_PEER_CONTRACT, type SiteSettingsContract } from '#cluster/contracts/site-settings.js';
+import type { S3BackupContract } from '#cluster/contracts/recorder-replication.js';
+import {
+  FILE_SETTINGS_CONTRACT,
+  SETTINGS_PEER_CONTRACT,
+  type SiteSettingsContract,
+} from '#cluster/contracts/site-settings.js';
 import type { UpgradeContract } from '#cluster/contracts/upgrade.js';
 import { followCredentials } from '#cluster/pki/credentials.js';
+import { mtlsClient } from '#cluster/pki/mtls-rpc.js';
+import type { UpsSettings } from '#cluster/schema/ups.js';
 import { getHost } from '#firmware-config/derive/site-nodes.js';
 import { pkiFiles } from '#firmware-config/paths/recording-files.js';
 import { JOINING_SET } from '#firmware-config/render/nftables.js';
@@ -29,11 +36,13 @@ import { isVaultHost } from '../membership/vault-host.js';
 import type { MachineNetwork } from '../network/machine-network.js';
 import { SettingsService } from '../membership/settings-service.js';
 import { UpgradeService } from '../upgrade/upgrade-service.js';
+import { readFileSettings } from './file-settings.js';
 import { openHardware } from './hardware.js';
 import type { HostContext, HostHandlers } from './host-context.js';
 import { networkMethods } from './network.js';
 
 const MAINTENANCE_INTERVAL_MS = 10_000;
+const RECORDER_DEADLINE_MS = 3000;
 const VERSIONS_CACHE_MS = 60_000;
 
 type MachineContract = NetworkContract & MachineAddressContract;
@@ -52,7 +61,7 @@ export async function openMembership(
 ): Promise<
   Handlers<AddressContract & HardwareContract & MembershipContract & NetworkContract & UpgradeContract> &
     Handlers<SiteSettingsContract> &
-    HostHandlers<'inspectHost'>
+    HostHandlers<'fileSettings' | 'inspectHost'>
 > {
   const { site, node, manager, clock, log } = context;
   // The other methods of the host service must work even if these files are damaged.
@@ -105,6 +114,13 @@ export async function openMembership(
     connect: (hostId) => service.connect(hostId),
     isMember: (hostId) => service.isMember(hostId),
     startApply: () => manager.startApply(applyCommand(node)),
+    recorder: mtlsClient<S3BackupContract>({
+      credentials: credentials ?? { ca: '', cert: '', key: '' },
+      peer: { service: 'recorder', hostId: node.nodeId },
+      address: getHost(site, node.nodeId).address,
+      port: site.ports.recorder,
+      deadlineMs: RECORDER_DEADLINE_MS,
+    }),
     clock,
   });
   const ownNetwork = {
@@ -130,7 +146,16 @@ export async function openMembership(
     endAddressTrial: async (params) => (await networkOf(params))('endAddressTrial', params),
   };
   const hardware = await openHardware(context, (hostId) => service.connect(hostId));
+  const fileSettings = async () =>
+    readFileSettings(
+      context,
+      (await hardware.forPeers.hardwareStatus({ hostId: node.nodeId })).power.settings as UpsSettings,
+    );
   const handlers = {
+    fileSettings: async (params: { readonly hostId: string }) =>
+      params.hostId === node.nodeId
+        ? fileSettings()
+        : (await service.connect(params.hostId))('fileSettings', params),
     ...anyNetwork,
     ...siteAddressMethods(node, service),
     ...hardware.forPanel,
@@ -149,6 +174,7 @@ export async function openMembership(
       ...implement(SETTINGS_PEER_CONTRACT, settings.peerHandlers(hostId), invalidParam),
       ...(isFullNode ? ownNetwork : {}),
       ...(isFullNode ? implement(HARDWARE_PEER_CONTRACT, hardware.forPeers, invalidParam) : {}),
+      ...(isFullNode ? implement(FILE_SETTINGS_CONTRACT, { fileSettings }, invalidParam) : {}),
       ...(isFullNode ? implement(INSPECTION_PEER_CONTRACT, { inspect }, invalidParam) : {}),
     };
   });

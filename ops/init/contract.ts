@@ -4,6 +4,7 @@
  */
 import { method } from '#cluster/base/contract.js';
 import { anyValue, boolean, integer, text } from '#cluster/base/params.js';
+import type { Site } from '#firmware-config/derive/site-nodes.js';
 import type { CeremonyRecord } from '#cluster/contracts/vault-console.js';
 import type { Problem } from '#cluster/schema/problems.js';
 
@@ -31,6 +32,21 @@ export interface SetupStep {
   readonly problem?: SetupProblem;
 }
 
+/** The settings of a site that do not depend on its machines. */
+export type KeptSettings = Pick<
+  Site,
+  | 'timeZone'
+  | 'hostName'
+  | 'outboundExceptions'
+  | 'records'
+  | 'media'
+  | 'rtp'
+  | 'vrrp'
+  | 'callLink'
+  | 'raft'
+  | 'ports'
+>;
+
 /** What the wizard suggests, and what it warns of. */
 export interface SetupDefaults {
   readonly address?: string | undefined;
@@ -40,8 +56,10 @@ export interface SetupDefaults {
   readonly isDynamic: boolean;
   /** The new site will have the CA and the data key of an earlier one. */
   readonly isRebuild: boolean;
-  /** The names that the earlier site's recordings and key backups depend on, if the console has read its kit. */
-  readonly earlier?: Readonly<Record<'siteId' | 'nodeId' | 'vaultId', string>> | undefined;
+  /** The names that the earlier site's recordings and key backups depend on, and its settings, if the console has read its kit. */
+  readonly earlier?:
+    | (Readonly<Record<'siteId' | 'nodeId' | 'vaultId', string>> & { readonly settings?: KeptSettings })
+    | undefined;
   readonly labOnlyReasons: readonly string[];
   readonly wallMs: number;
 }

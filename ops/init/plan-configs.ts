@@ -72,7 +72,9 @@ type EarlierNames = NonNullable<SetupDefaults['earlier']>;
 export function namesToKeep(site: Site): EarlierNames {
   const vault = vaultsOf(site).find(({ location, isSeparateHost }) => location === 'site' && !isSeparateHost);
   const nodeId = vault?.hostId ?? site.nodes.find(({ location }) => location === 'site')?.id ?? 'a';
-  return { siteId: site.siteId, nodeId, vaultId: vault?.id ?? nodeId };
+  // A restore cannot bring these back, because each change restarts all services.
+  const { version, siteId, layout, locations, nodes, vaults, signIn, ...settings } = site;
+  return { siteId, nodeId, vaultId: vault?.id ?? nodeId, settings };
 }
 
 /** Refuses the answers with which the earlier site's recordings would not play. */
@@ -104,7 +106,7 @@ export function planConfigs(
   const {
     siteId = earlier?.siteId ?? 'hospital',
     nodeId = earlier?.nodeId ?? 'a',
-    hostName,
+    hostName = earlier?.settings?.hostName,
     timeZone,
     hospital,
     publicAddress,
@@ -114,6 +116,7 @@ export function planConfigs(
   const { serviceAddress = address } = answers;
   const site = parseSite(
     asJson({
+      ...earlier?.settings,
       version: 1,
       siteId,
       layout: 'single',

@@ -6,7 +6,7 @@ import type { HostInspection } from '#cluster/contracts/host.js';
 import { MEMBERSHIP_CONTRACT, type SyncStatus } from '#cluster/contracts/membership.js';
 import type { NetworkContract } from '#cluster/contracts/network.js';
 import { boolean, integer, object, text } from '#cluster/base/params.js';
-import type { SettingsPeerContract } from '#cluster/contracts/site-settings.js';
+import type { FILE_SETTINGS_CONTRACT, SettingsPeerContract } from '#cluster/contracts/site-settings.js';
 import { UPGRADE_CONTRACT } from '#cluster/contracts/upgrade.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
 import type { SiteState } from './state-files.js';
@@ -111,4 +111,5 @@ export type HostPeerContract = PeerContract &
   HardwarePeerContract &
   UpgradePeerContract &
   SettingsPeerContract &
+  typeof FILE_SETTINGS_CONTRACT &
   typeof INSPECTION_PEER_CONTRACT;

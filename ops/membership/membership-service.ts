@@ -306,6 +306,7 @@ export class MembershipService {
           sync: 2 * PEER_DEADLINE_MS,
           upgradeStatus: 2 * PEER_DEADLINE_MS,
           networkStatus: 2 * PEER_DEADLINE_MS,
+          fileSettings: 2 * PEER_DEADLINE_MS,
           checkNetwork: 3 * PEER_DEADLINE_MS,
           changeNetwork: 3 * PEER_DEADLINE_MS,
           tryAddresses: 2 * PEER_DEADLINE_MS,

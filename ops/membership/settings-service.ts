@@ -2,12 +2,15 @@
  * Takes settings from the panel, and keeps this machine's copy of them current. They have versions of their own, so that
  * a change on a node that is cut off can never outrank a revision of the membership.
  */
+import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '#cluster/base/clock.js';
 import type { Client, Handlers } from '#cluster/base/contract.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
+import type { DatedS3Settings, S3BackupContract } from '#cluster/contracts/recorder-replication.js';
 import type {
   AppliedSettings,
+  EncryptedSettings,
   MadeSettings,
   SavedSettings,
   SettingsPeerContract,
@@ -18,6 +21,7 @@ import type { Site } from '#firmware-config/derive/site-nodes.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { opsErrors } from '../errors.js';
 import { getFullState, stateFile } from './state-files.js';
+import { decideRestored } from '../settings/decide-restored.js';
 import type { SettingKinds } from '../settings/setting-kind.js';
 import { readApplied, readSettings, settingsFile, stampOf } from './settings-files.js';
 
@@ -29,8 +33,19 @@ interface SettingsOptions {
   readonly isMember: (hostId: string) => Promise<boolean>;
   /** Starts `wardline apply` unless it is running, and does not wait for it. */
   readonly startApply: () => Promise<void>;
+  /** This node's recorder, which keeps the settings of the S3 tier. */
+  readonly recorder: Client<S3BackupContract>;
   readonly clock: Clock;
 }
+
+interface BackedUp {
+  readonly settings: SavedSettings;
+  /** Absent if the recorder did not answer. */
+  readonly s3?: DatedS3Settings | undefined;
+}
+
+/** Most machines never make a backup. */
+const loadKey = () => import('./settings-key.js');
 
 export class SettingsService {
   readonly #options: SettingsOptions;
@@ -61,6 +76,8 @@ export class SettingsService {
           await settingsFile(node).write({ ...settings, [name]: { version, hostId: node.nodeId, value } });
           return { shown };
         }),
+      backUpSettings: () => this.#backUp(),
+      restoreSettings: ({ encrypted }) => this.#restore(encrypted),
     };
   }
 
@@ -90,6 +107,58 @@ export class SettingsService {
     if (!isNew && !(hasFailed && clock.monotonicMs() - this.#startedMs >= MINUTE_MS)) return;
     this.#startedMs = clock.monotonicMs();
     await startApply();
+  }
+
+  async #backUp(): Promise<EncryptedSettings> {
+    const { node, loadKinds, recorder } = this.#options;
+    const state = await stateFile(node).find();
+    if (state === undefined) return { encrypted: null, made: {} };
+    const [s3] = await Promise.all([recorder('datedS3').catch(() => undefined), this.#fetchFrom(state.site)]);
+    const [settings, kinds] = [await readSettings(node), await loadKinds()];
+    const made = Object.entries(settings).map(
+      ([name, { version, value }]) =>
+        [name, { version, shown: value === null ? null : kinds.get(name)?.show(value) }] as const,
+    );
+    return {
+      encrypted: await (await loadKey()).encryptSettings(node, { settings, s3 } satisfies BackedUp),
+      made: Object.fromEntries(made),
+    };
+  }
+
+  /** Root has accepted these values before. They are not tested again, because their servers may be down too. */
+  async #restore(encrypted: string): Promise<Record<'restored' | 'kept', string[]> | null> {
+    const { node, loadKinds, recorder, clock } = this.#options;
+    const state = await stateFile(node).find();
+    const saved =
+      state && ((await (await loadKey()).findDecryptedSettings(node, encrypted)) as BackedUp | undefined);
+    if (state === undefined || saved === undefined) return null;
+    const [kinds, s3] = await Promise.all([
+      loadKinds(),
+      // If the recorder does not answer, the panel lists the S3 tier among the lost settings.
+      saved.s3?.settings ? recorder('adoptS3', { dated: saved.s3 }).catch(() => undefined) : undefined,
+      this.#fetchFrom(state.site),
+    ]);
+    const settings = await this.#inTurn(async () => {
+      const next = { ...(await readSettings(node)) };
+      const now = { hostId: node.nodeId, nowWallMs: Math.floor(clock.wallMs()) };
+      for (const [name, { restore }] of kinds) {
+        const earlier = saved.settings[name];
+        if (earlier !== undefined) next[name] = decideRestored(restore, earlier, next[name], now);
+      }
+      await settingsFile(node).write(next);
+      return next;
+    });
+    const values = [...kinds.keys()].map((name) => [
+      name,
+      saved.settings[name]?.value,
+      settings[name]?.value,
+    ]);
+    if (s3 !== undefined) values.push(['recordingStorage', saved.s3?.settings, s3.settings]);
+    const result = { restored: [] as string[], kept: [] as string[] };
+    for (const [name, earlier = null, value = null] of values)
+      if (!isDeepStrictEqual(earlier, value)) result.kept.push(String(name));
+      else if (value !== null) result.restored.push(String(name));
+    return result;
   }
 
   async #fetchFrom({ nodes }: Site): Promise<void> {

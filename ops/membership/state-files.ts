@@ -101,7 +101,7 @@ const RENEWAL_DAYS = 270;
 export class StateFile<T> {
   readonly #path: string;
 
-  constructor(node: NodeConfig, name: string) {
+  constructor(node: Pick<NodeConfig, 'paths'>, name: string) {
     this.#path = `${membershipFolder(node)}/${name}.json`;
   }
 
@@ -130,7 +130,8 @@ export class StateFile<T> {
   }
 }
 
-export const stateFile = (node: NodeConfig): StateFile<SiteState> => new StateFile(node, 'state');
+export const stateFile = (node: Pick<NodeConfig, 'paths'>): StateFile<SiteState> =>
+  new StateFile(node, 'state');
 export const keysFile = (node: NodeConfig): StateFile<HostKeys> => new StateFile(node, 'keys');
 export const outcomeFile = (node: NodeConfig): StateFile<ApplyOutcome> => new StateFile(node, 'applied');
 /** It exists once a member has told this machine that it was replaced. */

@@ -20,6 +20,7 @@ const METHODS: ReadonlySet<string> = new Set<keyof HostPeerContract>([
   'inspect',
   'networkStatus',
   'hardwareStatus',
+  'fileSettings',
   'upgradeStatus',
   'readPackage',
   // The state passes through `acceptState`.

@@ -72,6 +72,8 @@ async function readPresent(use: Use, { node, settings }: SettingContext): Promis
 
 /** It has no file of its own: `wardline apply` puts it into the panel's self-signed certificate. */
 export const hostName: SettingKind<string> = {
+  // It must fit the panel's certificate.
+  restore: 'laterStays',
   async accept(name, context) {
     const { site, clock } = context;
     if (!isDnsName(name)) throw badField('hostName', 'not a DNS name', certificateHints.hostName.en);
@@ -102,6 +104,7 @@ export const hostName: SettingKind<string> = {
 
 /** Newest first. An authority takes days, so a new request does not discard the keys of the earlier ones. */
 export const certificateRequests: SettingKind<readonly CertificateRequest[]> = {
+  restore: 'laterStays',
   async accept(input, { site, settings }) {
     const { names, hasAddresses } = fieldsOf(input);
     if (!Array.isArray(names) || names.length > NAMES_MAX || !names.every(isDnsName))
@@ -132,6 +135,7 @@ async function findUncovered(use: Use, chain: string, context: SettingContext): 
 function certificateFor(use: Use): SettingKind<KeyPair> {
   const show = (chain: string) => readCertificates(chain).slice(0, 1).map(summarise);
   return {
+    restore: 'laterStays',
     async accept(input, context) {
       const { settings, clock } = context;
       const keys = [...listRequests(settings), findPair(settings, use)].flatMap((one) => one?.key ?? []);
@@ -198,6 +202,8 @@ export const sipCertificate: SettingKind<KeyPair> = {
 };
 
 export const carrierCas: SettingKind<string> = {
+  // Like the trunks that rely on it.
+  restore: 'returns',
   accept(input, { clock }) {
     const all = getCertificates(input, 'pem');
     for (const one of all) checkDates(one, clock.wallMs());

@@ -26,6 +26,12 @@ export interface SettingFile {
 export interface SettingKind<Value = unknown> {
   /** Default: only full nodes get it. A separate vault host takes no setting from a node. */
   readonly isForWitness?: true;
+  /**
+   * What a restore does if the site has this setting too. It never removes one.
+   * - returns: it returns to the backup's.
+   * - laterStays: a change since the backup stays. The earlier key may be revoked, or the earlier group may have lost its roles.
+   */
+  readonly restore: 'returns' | 'laterStays';
   /** Validates and tests what the panel has sent, which root does not trust. Returns the value to save. */
   accept(input: unknown, context: SettingContext): Value | Promise<Value>;
   /** Returns what the panel may read. */

@@ -10,6 +10,7 @@ import { restartService, type SettingKind } from './setting-kind.js';
 
 export function signInBy(provider: 'ldap' | 'oidc'): SettingKind<EnteredLdap | EnteredOidc> {
   return {
+    restore: 'laterStays',
     async accept(input) {
       // The validator takes half a second to load, and the host service rarely needs it.
       const { checkAgainstSchema } = await import('#cluster/schema/check-schema.js');

@@ -108,6 +108,7 @@ function renderUnit(node: NodeConfig): string {
 
 export const snmp: SettingKind<SnmpUser> = {
   isForWitness: true,
+  restore: 'returns',
   accept(input) {
     const read = (field: keyof SnmpUser, pattern: string): string => {
       const value = fieldsOf(input)[field];

@@ -13,6 +13,7 @@ const SCHEMA = object({
 
 export const syslog: SettingKind<SyslogServer> = {
   isForWitness: true,
+  restore: 'returns',
   accept(input) {
     const invalid = findInvalidParam(SCHEMA, input);
     if (invalid !== undefined)

@@ -1,11 +1,14 @@
 /** The real settings services of a pair and a witness, in folders. Their commands are only recorded. */
 import { mkdir } from 'node:fs/promises';
+import { S3Config } from '#appliance/recorder/archive/s3-config.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { createClient, implement } from '#cluster/base/contract.js';
+import { S3_BACKUP_CONTRACT, type DatedS3Settings } from '#cluster/contracts/recorder-replication.js';
 import { SETTINGS_PEER_CONTRACT, type SettingsPeerContract } from '#cluster/contracts/site-settings.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { membershipFolder } from '#firmware-config/paths/host-files.js';
+import { createClusterCa } from '#firmware-config/secrets/cluster-ca.js';
 import { invalidParam } from '#ops/membership/membership-service.js';
 import { stateFile, type SiteSecrets } from '#ops/membership/state-files.js';
 import { applySettings } from '#ops/membership/apply-settings.js';
@@ -19,11 +22,18 @@ import { makeFolder } from './store/make-folder.js';
 /** The example site's host name. */
 export const HOST_NAME = 'wardline.hospital.example';
 
-export async function openSettingsHosts(t: TestContext) {
+export const SITE_CA = createClusterCa('hospital');
+
+/** @param recorder What the recorders have in common. */
+export async function openSettingsHosts(
+  t: TestContext,
+  ca = SITE_CA,
+  recorder: { s3: DatedS3Settings } = { s3: { settings: null, updatedWallMs: 0 } },
+) {
   const whole = parseSite(exampleSite('two-two-one'));
   const site = { ...whole, nodes: whole.nodes.filter(({ location }) => location !== 'dr') };
   const services = new Map<string, SettingsService>();
-  /** By host ID. */
+  /** By host ID, or `recorder`. */
   const faults = new Map<string, 'off' | 'replaced' | 'failing'>();
   const open = async (nodeId: string) => {
     const folder = makeFolder(t);
@@ -35,7 +45,7 @@ export async function openSettingsHosts(t: TestContext) {
       site,
       publicKeys: {},
       revoked: [],
-      secrets: {} as SiteSecrets,
+      secrets: { ca } as SiteSecrets,
     });
     const commands: string[] = [];
     const run = async (...command: string[]): Promise<string> => {
@@ -58,6 +68,15 @@ export async function openSettingsHosts(t: TestContext) {
       },
       isMember: async (hostId) => faults.get(hostId) !== 'replaced',
       startApply: apply,
+      recorder: createClient(async (name, params) => {
+        if (faults.get('recorder') === 'off') throw new Error('no answer');
+        const config = await S3Config.open(`${makeFolder(t)}/s3.json`, new RealClock());
+        await config.adopt(recorder.s3);
+        recorder.s3 = (await implement(S3_BACKUP_CONTRACT, config.backupHandlers, invalidParam)[name]?.(
+          params,
+        )) as DatedS3Settings;
+        return recorder.s3;
+      }),
       clock: new RealClock(),
     });
     services.set(nodeId, service);

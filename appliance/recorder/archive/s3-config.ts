@@ -1,8 +1,9 @@
 /** This node's S3 settings. They contain a secret, so they are kept in the recorder's folder and not in the store. */
 import { isCertificate } from '#cluster/base/ca-file.js';
 import type { Clock } from '#cluster/base/clock.js';
+import type { Handlers } from '#cluster/base/contract.js';
 import { findJsonFile, replaceFile } from '#cluster/base/durable-file.js';
-import type { DatedS3Settings } from '#cluster/contracts/recorder-replication.js';
+import type { DatedS3Settings, S3BackupContract } from '#cluster/contracts/recorder-replication.js';
 import type { S3Settings } from '#cluster/contracts/recorder.js';
 import { archiveErrors } from './errors.js';
 import type { BucketSettings } from './s3-bucket.js';
@@ -31,6 +32,13 @@ export class S3Config {
 
   get current(): DatedS3Settings {
     return this.#current;
+  }
+
+  get backupHandlers(): Handlers<S3BackupContract> {
+    return {
+      datedS3: () => this.#current,
+      adoptS3: ({ dated }) => this.adopt(dated as DatedS3Settings).then(() => this.#current),
+    };
   }
 
   /**

@@ -6,7 +6,7 @@ import type { Log } from '#cluster/base/log.js';
 import { implement } from '#cluster/base/contract.js';
 import { every } from '#cluster/base/every.js';
 import type { InvalidParam } from '#cluster/base/params.js';
-import { REPLICATION_CONTRACT } from '#cluster/contracts/recorder-replication.js';
+import { REPLICATION_CONTRACT, S3_BACKUP_CONTRACT } from '#cluster/contracts/recorder-replication.js';
 import { ARCHIVE_CONTRACT, type PartManifest, type RecorderStatus } from '#cluster/contracts/recorder.js';
 import { JobRunner } from '#cluster/jobs/job.js';
 import type { Connector } from '#cluster/outbound/connector.js';
@@ -64,7 +64,7 @@ export interface Archive {
   readonly port: ArchivePort;
   /** Returns the parts of a call that are on this node, open or closed. */
   readonly readManifests: (callId: string) => Promise<readonly PartManifest[]>;
-  /** Returns ARCHIVE_CONTRACT for a panel, REPLICATION_CONTRACT for another recorder of the site, or no methods. */
+  /** Returns the methods for a panel, for another recorder of the site or for this node's host service, or else none. */
   methodsFor(peer: ServiceName): RpcMethods;
   /** Writes what is buffered, closes the parts that are still open as `interrupted`, and ends the loops. */
   stop(): Promise<void>;
@@ -206,11 +206,13 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
     log,
   });
   const panelMethods = implement(ARCHIVE_CONTRACT, handlers, invalidParam);
+  const hostMethods = implement(S3_BACKUP_CONTRACT, s3Config.backupHandlers, invalidParam);
   return {
     port: writers,
     readManifests: async (callId) => (await reader.parts(callId)).map(({ manifest }) => manifest),
     methodsFor: ({ service, hostId }) => {
       if (service === 'admin' && (hostId === nodeId || peerMethods.has(hostId))) return panelMethods;
+      if (service === 'host' && hostId === nodeId) return hostMethods;
       return (service === 'recorder' ? peerMethods.get(hostId) : undefined) ?? {};
     },
     stop: async () => {

@@ -114,7 +114,7 @@ async function checkLocation(services: SettingServices, location: TargetLocation
 
 /** @throws STORE_..., DATA_KEY_... */
 export async function findSetting(
-  { seals, dataKey }: SettingServices,
+  { seals, dataKey }: Pick<SettingServices, 'seals' | 'dataKey'>,
   level: 'none' | 'latest' = 'none',
 ): Promise<TargetSetting | undefined> {
   const [row] = await seals.read('backup_target', level);

@@ -7,6 +7,7 @@ import { HospitalCa } from '#test/support/hospital-ca.js';
 import { approvePending } from '#test/support/panel/approve-pending.js';
 import { enterLdap } from '#test/support/panel/entered-sign-in.js';
 import { EXAMPLE_NETWORK } from '#test/support/panel/example-network.js';
+import { leaveUnrestored } from '#test/support/panel/leave-unrestored.js';
 import { startSlapd } from '#test/support/panel/slapd.js';
 import { openSettingsHosts } from '#test/support/settings-hosts.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -86,7 +87,11 @@ spec('site-wide settings', (it) => {
     await page.locator('#part-hospital-login').getByText(ldap.groups[1]!.group).waitFor();
 
     // A rebuilt site has the store, but new machines.
-    await panel.tasks.find(({ name }) => name === 'site-settings')!.run();
+    await leaveUnrestored(panel, {
+      'ups w': 'delayMinutes: 13, kind: usb',
+      'siteFile records.keepYears': '41',
+      unlisted: '',
+    });
     (await openSettingsHosts(t)).serve(panel.answers);
     await page.reload();
     await page.getByText('请重新设置：LDAP 登录').waitFor();
@@ -96,5 +101,14 @@ spec('site-wide settings', (it) => {
     await press(/不再需要/);
     await apply();
     await page.getByText('请重新设置：LDAP 登录').waitFor({ state: 'detached' });
+
+    await pages.goTo('overview');
+    await page.getByText('恢复后需要重新填写的设置').click();
+    await page.getByText('请重新设置：UPS（机器 W）').waitFor();
+    await page.getByText('原设置：41').waitFor();
+    await page.getByText('请重新设置：管理面板证书').waitFor();
+    await page.locator('.ant-alert', { hasText: 'records.keepYears' }).getByRole('button').click();
+    await apply();
+    await page.getByText('原设置：41').waitFor({ state: 'detached' });
   });
 });

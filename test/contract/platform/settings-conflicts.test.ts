@@ -4,12 +4,11 @@ import { EventEmitter, once } from 'node:events';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { ContractKey } from '#web-admin/http/contract.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
-import { approvePending } from '#test/support/panel/approve-pending.js';
 import { CONTRACT } from '#test/support/panel/contract.js';
 import {
+  fillIn,
   openSettingsSite,
   SETTINGS_FORMS,
-  type SettingsForm,
   type SettingsSite,
 } from '#test/support/panel/settings-forms.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -75,31 +74,6 @@ const NOT_SETTINGS_FORMS: Readonly<Record<string, readonly ContractKey[]>> = {
 
 /** The host service accepts only a name that resolves to the site. The check is that of its other settings. */
 const HOST_NAME_FORM = 'PUT /api/host-name';
-
-/** Loads a form as its page does, and returns the function that submits it. */
-async function fillIn({ send, panel }: User, route: string, form: SettingsForm, mark: number) {
-  const [method = '', url = ''] = route.split(' ');
-  const { path = url.replace('/api/', ''), read = path, pick = (view: unknown) => view } = form;
-  const load = async () => {
-    const view = await send('GET', read);
-    assert.is(view.error, undefined, JSON.stringify(view.error));
-    return pick(view);
-  };
-  const loaded = await load();
-  const { version, revision } = loaded;
-  const isInHeader = typeof revision === 'string';
-  const body = { ...form.edit(loaded, mark), version, ...(!isInHeader && { revision }) };
-  const submit = async (): Promise<string> => {
-    const { error } = await send(method, path, body, isInHeader ? { 'x-wardline-revision': revision } : {});
-    if (error === undefined) return 'saved';
-    return error.code === 'PANEL_CONFLICT' ? 'told' : JSON.stringify(error);
-  };
-  if (form.needsApproval) {
-    assert.match(await submit(), 'PANEL_APPROVAL_REQUIRED');
-    await approvePending(panel);
-  }
-  return { submit, readMark: async () => form.markOf(await load()) };
-}
 
 spec('two users of one settings form', { deadlineMs: 60_000 }, (it, before) => {
   let site: SettingsSite;

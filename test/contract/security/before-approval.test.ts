@@ -69,6 +69,9 @@ const OPERATIONS: Readonly<Record<keyof HostContract, Kind>> = {
   settingRevision: 'reads',
   checkSetting: 'validates',
   changeSetting: 'approved',
+  fileSettings: 'reads',
+  backUpSettings: 'reads',
+  restoreSettings: 'approved',
 
   setMediaNetworks: 'data',
   testSpeechPack: 'approved',

@@ -156,7 +156,7 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
   it('refuses a correctly encrypted backup whose database is damaged, or that would replace another', async () => {
     const repack = async (change: string): Promise<{ uploadId: string }> => {
       await shell(
-        `tar -xzf archive; ${change}; tar -czf changed manifest.json sealed-rows.json store.sqlite`,
+        `tar -xzf archive; ${change}; tar -czf changed manifest.json sealed-rows.json settings.json store.sqlite`,
       );
       const content = Readable.from([await readFile(`${folder}/changed`)]);
       return upload(node, await buffer(encryptBackup(content, await node.keyring.getOwn())));

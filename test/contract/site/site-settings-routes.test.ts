@@ -20,6 +20,7 @@ import { en } from '#test/support/panel/panel-texts.js';
 import { startSlapd } from '#test/support/panel/slapd.js';
 import { PANEL_URL, startOidcProvider } from '#test/support/panel/test-oidc-provider.js';
 import { HOST_NAME, openSettingsHosts } from '#test/support/settings-hosts.js';
+import { leaveUnrestored } from '#test/support/panel/leave-unrestored.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -191,7 +192,7 @@ spec('site-wide settings in the panel', { deadlineMs: 60_000 }, (it) => {
       privacyPassword: 'hush-hush',
     });
     await a.change('ldap', null);
-    await review(panel);
+    await leaveUnrestored(panel);
 
     const rebuilt = await openSettingsHosts(t);
     rebuilt.serve(panel.answers);

@@ -100,6 +100,11 @@ export async function openBackupNode(
     replica: store,
     keyring: new Keyring({ host, seals }),
     prompts: new RecordingFolder({ recordings: root, recordingsIndex: `${root}/index.json` }),
+    siteSettings: {
+      read: async () => ({ encrypted: '', made: {}, observed: {} }),
+      restore: async () => ({}),
+      untilApplied: async () => undefined,
+    },
     release: '1.9.0',
     zone: 'UTC',
     cachedAccounts: () => [],

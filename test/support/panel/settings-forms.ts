@@ -11,6 +11,9 @@ import type { ArchiveContract } from '#cluster/contracts/recorder.js';
 import { LICENCE_SCOPES } from '#cluster/schema/qualifications.js';
 import { ROLES } from '#cluster/schema/roles.js';
 import type { StorePort } from '#cluster/store/store-port.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { describeFiles } from '#ops/settings/file-settings.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import type { ContractKey } from '#web-admin/http/contract.js';
 import { BusinessNode, resetStore } from '../business/business-node.js';
 import { REMINDER } from '../business/campaign-scene.js';
@@ -18,11 +21,12 @@ import { INTERFACE } from '../business/his-scene.js';
 import { HEALTHY } from '../hardware/example-hardware.js';
 import { HospitalCa } from '../hospital-ca.js';
 import { createTestCa } from '../pki/test-credentials.js';
-import { HOST_NAME, openSettingsHosts } from '../settings-hosts.js';
+import { HOST_NAME, openSettingsHosts, SITE_CA } from '../settings-hosts.js';
 import { TestPartner } from '../sharing/test-partner.js';
-import type { TestContext } from '../spec.js';
+import { assert, type TestContext } from '../spec.js';
 import { makeFolder } from '../store/make-folder.js';
 import { startTestVault } from '../vault/test-vault.js';
+import { approvePending } from './approve-pending.js';
 import { enterLdap, enterOidc } from './entered-sign-in.js';
 import { EXAMPLE_NETWORK } from './example-network.js';
 import { makeLoopbackCertificate } from './loopback-certificate.js';
@@ -44,7 +48,7 @@ export interface SettingsForm {
   readonly edit: (loaded: View, mark: number) => object;
   /** Returns the mark of the save that is in force. */
   readonly markOf: (loaded: View) => number;
-  readonly needsApproval?: true;
+  readonly needsApproval?: true | undefined;
 }
 
 /** The recorders and the hosts' hardware and network, which both panels share. */
@@ -52,7 +56,10 @@ export function fakeMachines() {
   const state = { s3: { settings: null, updatedWallMs: 0 } as View, ups: HEALTHY, network: EXAMPLE_NETWORK };
   const recorder = createClient<ArchiveContract>(async (name, { settings }: View) => {
     if (name === 'setS3') state.s3 = { settings, updatedWallMs: Number(state.s3.updatedWallMs) + 1 };
-    return name === 's3Settings' ? state.s3 : { alarms: [], compression: { opusMs: 0, fallbackMs: 0 } };
+    const shown = state.s3.settings && { ...state.s3.settings, secretAccessKey: undefined };
+    return name === 's3Settings'
+      ? { ...state.s3, settings: shown }
+      : { alarms: [], compression: { opusMs: 0, fallbackMs: 0 } };
   });
   const host: Readonly<Record<string, (params: View) => unknown>> = {
     membership: () => ({ hosts: [{ id: 'a' }, { id: 'b' }, { id: 'v' }], invitations: [] }),
@@ -64,13 +71,20 @@ export function fakeMachines() {
     checkNetwork: () => ({}),
     changeNetwork: ({ settings }) => (state.network = { ...EXAMPLE_NETWORK, settings }),
   };
-  return { recorder, host };
+  return { recorder, host, state };
 }
 
-export async function openSettingsSite(t: TestContext, store: StorePort) {
+export async function openSettingsSite(t: TestContext, store: StorePort, ca = SITE_CA) {
   await resetStore(store);
-  const hosts = await openSettingsHosts(t);
-  const { recorder, host } = fakeMachines();
+  const { recorder, host, state } = fakeMachines();
+  const hosts = await openSettingsHosts(t, ca, state);
+  /** The forms change the network and the UPS of machine V. */
+  const fileSettings = ({ hostId }: View) => {
+    if (hosts.faults.get(hostId) === 'off') throw new Error('no answer');
+    const { network, ups } = hostId === 'v' ? state : { network: EXAMPLE_NETWORK, ups: HEALTHY };
+    const [site, node] = [parseSite(exampleSite()), hosts.a.node];
+    return describeFiles({ site, node, network: network.settings, ups: ups.power.settings });
+  };
   /** Replaces a method of a process, by node and method. */
   const overrides = new Map<string, () => unknown>();
   const vault = await startTestVault(t, {
@@ -81,7 +95,12 @@ export async function openSettingsSite(t: TestContext, store: StorePort) {
   });
   const open = async (nodeId: 'a' | 'b') => {
     const node = new BusinessNode(t, store, createAdapter);
-    const methods: View = { ...node.business.panelMethods, ...hosts[nodeId].service.handlers, ...host };
+    const methods: View = {
+      ...node.business.panelMethods,
+      ...hosts[nodeId].service.handlers,
+      ...host,
+      fileSettings,
+    };
     const dataFolder = makeFolder(t);
     mkdirSync(`${dataFolder}/admin/backups`, { recursive: true });
     const panel = await openPanel({
@@ -107,10 +126,46 @@ export async function openSettingsSite(t: TestContext, store: StorePort) {
     };
     return { node, panel, send };
   };
-  return { a: await open('a'), b: await open('b'), settle: hosts.settle, hosts: { ...hosts, overrides } };
+  return {
+    a: await open('a'),
+    b: await open('b'),
+    settle: hosts.settle,
+    hosts: { ...hosts, overrides },
+    machines: state,
+  };
 }
 
 export type SettingsSite = Awaited<ReturnType<typeof openSettingsSite>>;
+
+/** Loads a form as its page does, and returns the function that submits it. */
+export async function fillIn(
+  { send, panel }: SettingsSite['a'],
+  route: string,
+  form: SettingsForm,
+  mark: number,
+) {
+  const [method = '', url = ''] = route.split(' ');
+  const { path = url.replace('/api/', ''), read = path, pick = (view: unknown) => view } = form;
+  const load = async () => {
+    const view = await send('GET', read);
+    assert.is(view.error, undefined, JSON.stringify(view.error));
+    return pick(view);
+  };
+  const loaded = await load();
+  const { version, revision } = loaded;
+  const isInHeader = typeof revision === 'string';
+  const body = { ...form.edit(loaded, mark), version, ...(!isInHeader && { revision }) };
+  const submit = async (): Promise<string> => {
+    const { error } = await send(method, path, body, isInHeader ? { 'x-wardline-revision': revision } : {});
+    if (error === undefined) return 'saved';
+    return error.code === 'PANEL_CONFLICT' ? 'told' : JSON.stringify(error);
+  };
+  if (form.needsApproval) {
+    assert.match(await submit(), 'PANEL_APPROVAL_REQUIRED');
+    await approvePending(panel);
+  }
+  return { submit, readMark: async () => form.markOf(await load()) };
+}
 
 const MARKS = [1, 2, 3, 4, 5, 6];
 

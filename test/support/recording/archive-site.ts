@@ -25,7 +25,7 @@ import { notYet, waitFor } from '../wait.js';
 const SLEEP_MS_MAX = 25;
 const DISK_BYTES = 100e9;
 const NO_STORE: StorePort = { execute: async () => undefined, query: async () => [] };
-const issue = createTestCa();
+export const issue = createTestCa();
 const log = openLog({ name: 'recorder', level: 'silent' });
 
 /** Shortens every pause. Only `jump` makes an age or an outage long enough to matter. */

@@ -270,6 +270,26 @@ spec("the wizard's fields", (it) => {
     assert.throws(() => plan({ keys: {} }), /would create new keys/);
   });
 
+  it("keep a rebuilt site's retention, ports and outbound exceptions", () => {
+    const outboundExceptions = [{ address: '10.77.0.30', port: 25 }];
+    const changed = {
+      records: { keepYears: 41 },
+      ports: { panel: 443 },
+      timeZone: 'Asia/Urumqi',
+      outboundExceptions,
+    };
+    const earlier = namesToKeep(parseSite({ ...(exampleSite() as object), ...changed }));
+    const { siteId, nodeId, keys, ...answers } = answersOf({});
+    const plan = (change: object) =>
+      planConfigs({ ...answers, ...change }, { ...network, earlier }, '0'.repeat(64)).site;
+    const site = plan({});
+    assert.equal(
+      [site.records.keepYears, site.ports.panel, site.outboundExceptions, site.layout],
+      [41, 443, outboundExceptions, 'single'],
+    );
+    assert.is(site.timeZone, answers.timeZone, 'the wizard shows the earlier zone, and its answer counts');
+  });
+
   it('take numbers as they are printed, and the area code from the main number', () => {
     const { areaCode, departments, trunk } = answersOf({ emergencyNumber: '（0755）83920120' });
     assert.equal(

@@ -69,6 +69,7 @@ const REVIEWED: Readonly<Record<string, string>> = {
     'renames a top folder, deletes one that no service can write to, and otherwise acts as the owner',
   'ops/console/tang-menu.ts (1)': "root's own file in /run",
   'ops/console/vault-token.ts (1)': 'a socket; otherwise acts as the owner',
+  'ops/host/file-settings.ts (1)': "reads a file in root's own folder, and follows no link",
   'ops/host/speech-pack.ts (1)': "makes links in root's own folders, and follows none",
   'ops/host/support-bundle.ts (1)': 'sockets',
   'ops/host/usage-monitor.ts (3)': 'a socket, and the free space of the top folders',

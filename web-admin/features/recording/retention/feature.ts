@@ -13,6 +13,7 @@ const NEEDS = [
   'clock',
   'commands',
   'connector',
+  'context',
   'dataKey',
   'hooks',
   'identity',

@@ -10,6 +10,7 @@ const NEEDS = [
   'clock',
   'commands',
   'connector',
+  'context',
   'dataKey',
   'hooks',
   'identity',

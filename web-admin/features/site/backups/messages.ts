@@ -84,6 +84,14 @@ export const messages = {
     en: 'Restore the configuration and the prompts',
     zh: '恢复配置和提示音',
   },
+  'operationStep.restoreSiteSettings': {
+    en: 'Restore the certificates, the hospital login and the monitoring',
+    zh: '恢复证书、医院账号登录和监控设置',
+  },
+  'operationStep.applySiteSettings': {
+    en: 'Apply them; the panel may restart',
+    zh: '应用上述设置，管理面板可能重启',
+  },
   'operationStep.restoreRecords': { en: 'Add the missing records', zh: '补回缺失的记录' },
   'operationStep.checkRestoredConfiguration': {
     en: 'Check that call control uses the configuration',
@@ -98,6 +106,24 @@ export const messages = {
   'findingValue.otherCa': {
     en: 'the backup is from a site with another cluster CA, so its recordings and audit logs will not verify here',
     zh: '该备份来自使用另一集群 CA 的站点，其录音和审计日志在此无法通过校验',
+  },
+  'findingValue.settingsOfOtherCa': {
+    en: 'the certificates, hospital login, monitoring and S3 tier are encrypted for another cluster CA; restore at the console with a kit of that CA, or enter them again',
+    zh: '证书、医院账号登录、监控和 S3 设置是为另一集群 CA 加密的；请在控制台使用含该 CA 的恢复包恢复，或重新填写',
+  },
+  'finding.backupLacks': { en: 'Not in this backup: {value}', zh: '此备份不含：{value}' },
+  'findingValue.hostSettings': {
+    en: 'host name, certificates, hospital login, syslog, SNMP and S3 tier',
+    zh: '主机名、证书、医院账号登录、Syslog、SNMP 和 S3 设置',
+  },
+  'finding.restoredSiteSettings': { en: 'As in the backup: {value}', zh: '已与备份一致：{value}' },
+  'finding.keptSiteSettings': {
+    en: 'Changed since the backup, and kept: {value}',
+    zh: '备份之后有变更、保持不变：{value}',
+  },
+  'finding.lostSiteSettings': {
+    en: 'To enter again, as listed on the Backups page: {value}',
+    zh: '需要重新填写（见“备份与恢复”页）：{value}',
   },
   'findingValue.laterChangesLost': {
     en: 'legal holds and account changes made after the backup may be lost; review them and enter them again',

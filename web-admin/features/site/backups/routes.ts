@@ -31,6 +31,7 @@ import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { overrideAtConsole } from '../../platform/accounts/console-overrides.js';
 import { OPERATION_READERS } from '../../platform/operations/model/roles.js';
+import { openSettingsBackup } from '../site-settings/settings-backup.js';
 import { BackupJob } from './backup-job.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
@@ -46,6 +47,7 @@ type BackupParts = Pick<
   | 'clock'
   | 'commands'
   | 'connector'
+  | 'context'
   | 'dataKey'
   | 'hooks'
   | 'identity'
@@ -104,6 +106,7 @@ function openServices(parts: BackupParts): [TargetServices, BackupJob] {
     dataKey,
     clock,
     seals: parts.seals,
+    siteSettings: openSettingsBackup(parts),
     replica: parts.replicaOf(host.nodeId).port,
     prompts: parts.promptFiles,
     release: settings.version,

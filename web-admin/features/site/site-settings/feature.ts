@@ -8,14 +8,17 @@ import { SITE_SETTINGS_APPROVALS } from './model/approvals.js';
 import { signInRoutes } from './sign-in-routes.js';
 
 const NEEDS = [
+  'archives',
   'clock',
   'commands',
   'connector',
   'context',
+  'dataKey',
   'identity',
   'live',
   'log',
   'schedule',
+  'seals',
   'settings',
 ] as const;
 export type Parts = PartsOf<typeof NEEDS>;

@@ -1,10 +1,11 @@
-/** Keeps the store's record of the settings current, and raises the alarms for those that fail, expire or were lost. */
+/** Raises the alarms for the settings that fail, expire or were lost. */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { CertificateSummary, MadeSettings } from '#cluster/contracts/site-settings.js';
 import type { Parts } from './feature.js';
-import { listLost, recordSettings } from './lost-settings.js';
+import { listLost } from './lost-settings.js';
 import { SETTING_NAMES } from './model/names.js';
+import { forgetEntered } from './settings-backup.js';
 
 const WARNING_DAYS = 30;
 
@@ -56,10 +57,11 @@ export function setUp(parts: Parts): void {
           params: { node },
         })),
       ];
-      const missing = await listLost(parts, made).catch(() => undefined);
+      const missing = await forgetEntered(parts)
+        .then(() => listLost(parts, made))
+        .catch(() => undefined);
       if (missing === undefined) return;
-      lost = keepLost(missing.map(({ name }) => name)).join(',');
-      await recordSettings(parts, made);
+      lost = keepLost([...new Set(missing.map(({ name }) => name))]).join(',');
     },
   });
 }

@@ -64,6 +64,7 @@ export function FirstNodeForm(props: {
 }): ReactNode {
   const { address, subnet, gateway, earlier, isRebuild } = props.defaults;
   const names = earlier && { siteId: earlier.siteId, nodeId: earlier.nodeId };
+  const { hostName, timeZone = INITIAL_VALUES.timeZone } = earlier?.settings ?? {};
   const t = useTexts();
   const [form] = Form.useForm<WizardValues>();
   const [page, setPage] = useState(readFirstPage);
@@ -103,7 +104,16 @@ export function FirstNodeForm(props: {
       layout="vertical"
       requiredMark={false}
       disabled={isBusy}
-      initialValues={{ ...INITIAL_VALUES, address, subnet, gateway, ...readDraft().values, ...names }}
+      initialValues={{
+        ...INITIAL_VALUES,
+        address,
+        subnet,
+        gateway,
+        hostName,
+        timeZone,
+        ...readDraft().values,
+        ...names,
+      }}
       onValuesChange={(changed: WizardValues) => saveDraft({ values: { ...readDraft().values, ...changed } })}
     >
       <Steps

@@ -51,6 +51,11 @@ function describeFinding(stepId: string, name: string, raw: Findings[string], te
   else if (typeof raw === 'number' && ['rpoMs', 'rtoMs'].includes(name)) value = describeSeconds(raw, texts);
   else if (typeof raw === 'number' && name.endsWith('Ms')) value = describeElapsed(raw, texts);
   else if (typeof raw === 'string' && /trunks/i.test(name)) value = texts.nameTrunks?.(raw) ?? value;
+  else if (name.endsWith('SiteSettings'))
+    value = value
+      .split(',')
+      .map((one) => texts.find(`siteSetting.${one}`) ?? one)
+      .join(' / ');
   const text = texts.find(`finding.${name}.${stepId}`, { value }) ?? texts.find(`finding.${name}`, { value });
   return text ?? `${name}: ${value}`;
 }

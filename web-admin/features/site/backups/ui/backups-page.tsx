@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Card, Col, Drawer, Row } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { Operation } from '#ops/runner/plan.ts';
 import { APPROVAL_READERS } from '#web-admin/auth/model/approval-actions.ts';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -16,6 +17,8 @@ import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { describeKind } from '../../../platform/operations/model/describe-operation.ts';
 import { OperationProgress, OperationState } from '../../../platform/operations/ui/operation-progress.tsx';
 import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
+import { LOST_NAMES } from '../../site-settings/model/names.ts';
+import { LostSettings } from '../../site-settings/ui/lost-settings.tsx';
 import { BackupList } from './backup-list.tsx';
 import { KitCard, ScheduleCard } from './setup-cards.tsx';
 import { TargetCard } from './target-card.tsx';
@@ -108,6 +111,7 @@ export default function BackupsPage(): ReactNode {
         .map((one) => (
           <Approval key={one.approvalId} one={one} done={showRunning} />
         ))}
+      {hasRole(account, ...OPERATOR_ROLES) && <LostSettings names={LOST_NAMES} />}
       <QueryResult query={backups}>
         {(view) => (
           <>

@@ -2,6 +2,7 @@ import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { SIGN_IN_ROLES, SITE_SETTINGS_APPROVALS } from '../model/approvals.ts';
+import { LostSettingsTodo, LostSignInTodo } from './todo.tsx';
 
 export const siteSettings: UiFeature = {
   approvals: SITE_SETTINGS_APPROVALS,
@@ -14,6 +15,7 @@ export const siteSettings: UiFeature = {
       title: 'nav.certificates',
       component: lazyPage(() => import('./certificates-page.tsx')),
       roles: OPERATOR_ROLES,
+      todo: LostSettingsTodo,
     },
     {
       route: 'hospital-login',
@@ -23,6 +25,7 @@ export const siteSettings: UiFeature = {
       title: 'nav.signIn',
       component: lazyPage(() => import('./sign-in-page.tsx')),
       roles: SIGN_IN_ROLES,
+      todo: LostSignInTodo,
     },
   ],
 };

@@ -10,7 +10,34 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { SettingName } from '../model/names.ts';
 import { ROLLOUT_REFRESH_MS } from './rollout.tsx';
 
-/** Shows which of a page's settings a rebuilt site lacks, and what they were. */
+/** Where each setting is entered. */
+const PLACES = {
+  hostName: 'network',
+  panelCertificate: 'network',
+  sipCertificate: 'network',
+  chatCertificate: 'network',
+  carrierCas: 'network',
+  addresses: 'network',
+  interfaces: 'network',
+  network: 'network',
+  ldap: 'people',
+  oidc: 'people',
+  syslog: 'alerts',
+  snmp: 'alerts',
+  ups: 'hardware',
+  recordingStorage: 'storage',
+  backupTarget: 'backups',
+  nodeFile: 'console',
+  speechServer: 'console',
+  releaseKeys: 'console',
+  token: 'console',
+  unlocking: 'console',
+  siteFile: 'console',
+  telephonyFile: 'file',
+  unlisted: 'unlisted',
+} as const satisfies Record<SettingName, string>;
+
+/** Shows which of a page's settings a restored site lacks, and what they were. */
 export function LostSettings({ names }: { readonly names: readonly SettingName[] }): ReactNode {
   const { t, dateTime } = useTranslator();
   const query = useApi('GET /api/lost-settings', { refetchInterval: ROLLOUT_REFRESH_MS });
@@ -32,16 +59,24 @@ export function LostSettings({ names }: { readonly names: readonly SettingName[]
       ? t('syslogSnmp.snmp.summary', { user: String(user), authProtocol: String(authProtocol) })
       : t('siteSettings.lostSignIn', { server: String(name === 'ldap' ? servers : issuer) });
   };
+  const titleOf = (name: SettingName, subject: string): string => {
+    const title = t(`siteSetting.${name}`);
+    if (subject === '') return title;
+    return name === 'siteFile' || name === 'telephonyFile'
+      ? `${title} ${subject}`
+      : t('siteSettings.ofMachine', { name: title, host: subject.toUpperCase() });
+  };
   return query.data
     ?.filter(({ name }) => names.includes(name))
-    .map(({ name, earlier }) => (
+    .map(({ name, subject, earlier }) => (
       <Notice
-        key={name}
+        key={`${name} ${subject}`}
         type="warning"
-        title={t('siteSettings.lost', { name: t(`siteSetting.${name}`) })}
+        title={t('siteSettings.lost', { name: titleOf(name, subject) })}
         description={
           <>
-            <p>{describe(name, earlier)}</p>
+            {earlier !== '' && <p>{t('siteSettings.earlier', { value: describe(name, earlier) })}</p>}
+            <p>{t(`siteSettingPlace.${PLACES[name]}`)}</p>
             <DialogButton
               size="small"
               label={t('siteSettings.dismiss')}
@@ -49,9 +84,14 @@ export function LostSettings({ names }: { readonly names: readonly SettingName[]
             >
               {(close) => (
                 <FormFrame
-                  title={t(`siteSetting.${name}`)}
+                  title={titleOf(name, subject)}
                   saveText={t('siteSettings.dismiss')}
-                  send={() => callApi('DELETE /api/lost-settings/:name', { params: { name } })}
+                  send={() =>
+                    callApi('DELETE /api/lost-settings/:name', {
+                      params: { name },
+                      query: subject === '' ? {} : { subject },
+                    })
+                  }
                   close={close}
                 >
                   <p>{t('siteSettings.dismissHelp')}</p>
