@@ -10,6 +10,7 @@ import { readRequests, SAMPLE_TODAY } from '#ops/assistant/request-file.js';
 import { checkRequest } from '#ops/assistant/check-request.js';
 import { MEASURES, shareOf } from '#ops/assistant/measures.js';
 import { checkoutSettingFile, openTriageModel } from '#ops/triage/open-model.js';
+import { playChats } from '#test/support/assistant/play-chats.js';
 import { playDialogues } from '#test/support/assistant/play-dialogues.js';
 import { REQUESTS_FILE } from '#test/support/assistant/request-files.js';
 import { projectRoot } from '#test/support/project-files.js';
@@ -59,7 +60,12 @@ export async function run({ trials: passes, add, log }: BenchContext): Promise<v
   }
   const checks = requests.flatMap((request) => checkRequest(request, SAMPLE_TODAY, policy));
   for (const measure of MEASURES) add(measure, shareOf(checks, measure) ?? Number.NaN);
-  const scores = [...(await playDialogues('dev')), ...(await playDialogues('held'))];
+  const scores = [
+    ...(await playDialogues('dev')),
+    ...(await playDialogues('held')),
+    ...(await playChats('open')),
+    ...(await playChats('held')),
+  ];
   add('dialoguesCompleted', scores.filter(({ isCompleted }) => isCompleted).length / scores.length);
   add('dialoguesSmooth', scores.filter(({ isSmooth }) => isSmooth).length / scores.length);
   add('dialoguesWithWrongWrite', scores.filter(({ wrongWrites }) => wrongWrites > 0).length / scores.length);

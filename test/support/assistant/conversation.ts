@@ -57,11 +57,17 @@ export function visitOf(clinic: string, date: string, time: string, doctor: stri
 
 const ARTICLES = SAMPLE_ARTICLES.map(indexArticle);
 
-/** @param clinics One for each doctor, with the times of every workday. */
-function hospitalOf(clinics: readonly { name: string; doctor: string; times: readonly string[] }[]) {
+/**
+ * @param clinics One for each doctor, with the times of each day.
+ * @param openDays How many days of a week, from Monday, have slots.
+ */
+function hospitalOf(
+  clinics: readonly { name: string; doctor: string; times: readonly string[] }[],
+  openDays: number,
+) {
   const names = [...new Set(clinics.map(({ name }) => name))];
   const slots = listDays([TODAY, '2027-01-15'])
-    .filter((day) => weekdayOf(day) < 5)
+    .filter((day) => weekdayOf(day) < openDays)
     .flatMap((day) =>
       clinics.flatMap(({ name, doctor, times }) =>
         times.filter((time) => day > TODAY || time > '10:00').map((time) => visitOf(name, day, time, doctor)),
@@ -102,6 +108,7 @@ const TWO_DOCTORS_EACH = hospitalOf(
   Object.entries(DOCTORS).flatMap(([name, doctors]) =>
     doctors.map((doctor) => ({ name, doctor, times: TIMES })),
   ),
+  5,
 );
 export const DEMO_HOSPITAL = hospitalOf(
   CLINICS.map(({ name, doctor, times }) => ({
@@ -109,6 +116,7 @@ export const DEMO_HOSPITAL = hospitalOf(
     doctor: doctor.join(''),
     times: times.map((time) => `${time.slice(0, 2)}:${time.slice(2)}`),
   })),
+  7,
 );
 
 export class Conversation {

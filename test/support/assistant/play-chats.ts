@@ -76,7 +76,8 @@ async function play({ id, opening, goal, replies }: Chat): Promise<Score> {
     }
     const count = used.get(kind) ?? 0;
     used.set(kind, count + 1);
-    hasStumbled ||= replies[kind]?.[count] === undefined;
+    // After a correction, the patient chooses among new slots in the same words.
+    hasStumbled ||= kind !== 'choice' && replies[kind]?.[count] === undefined;
     text = replies[kind]?.[count] ?? replies[kind]?.at(-1);
   }
   const { writes, transcript, urgencyQuestions, state } = chat;

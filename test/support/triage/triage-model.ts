@@ -12,6 +12,8 @@ import { readings } from '../readings.js';
 export const HELD_OUT_FILE = `${projectRoot}/test/support/triage/held-out.tsv`;
 /** Requests for help, lay reports and routine questions of several specialties. The rules were adapted to them. */
 export const CALLERS_FILE = `${projectRoot}/test/support/triage/callers.tsv`;
+/** First messages of chats, written without sight of the rules, which were then adapted to them. */
+export const FIRST_MESSAGES_FILE = `${projectRoot}/test/support/triage/first-messages.tsv`;
 export const MODEL_PROGRAM = `${projectRoot}/artefacts/programs/triage-model.js`;
 export const SHIPPED_POLICY = { rules: parseRouting(exampleRouting).keywords, readings };
 

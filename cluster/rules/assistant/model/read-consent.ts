@@ -45,7 +45,7 @@ const HARMLESS_NEGATION =
 const DEMAND = /(?<!主)要|想|希望|最好|必须|[帮给替把改换退挂约另再科]|取消/;
 /** The patient has something else to do. */
 const ENGAGED = anyOf(
-  '[上值加]夜?班|上[课学]|有[点个些]?(?:急?事|[课会]|安排|别的)|开会|出[差国门远]|考试|培训|外地|老家|旅[游行]|[太很较挺]忙|冲突|撞|住院|手术|照顾|[接带看](?:孩子|孙子?|娃)|(?:参加)?婚礼|下大?[雨雪]',
+  '[上值加]夜?班|上[课学]|有[点个些]?(?:急?事|[课会]|安排|别的)|开会|出[差国门远]|考试|培训|外地|老家|旅[游行]|[太很较挺]忙|冲突|撞|住院|手术|照顾|[接送带看](?:孩子|孙子?|娃)|(?:参加)?婚礼|下大?[雨雪]',
   anyWord('work(?:ing)?|busy|away|meeting|trip|travel\\w*|came up'),
 );
 const IS_ENGAGED = new RegExp(ENGAGED);
@@ -62,7 +62,7 @@ export const OTHER_PERSON = pattern(
 /** The subject is the patient or is left out. Adverbs and a time may stand on either side of it. */
 const LEAD =
   '(?:[那嗯哦啊我咱@就也都会还]|到时候?|那天|当天|正好|刚好|反正|一定|肯定|可以|已经|主要|是|这样|这下|[准按]时|提前|早点儿?|自己){0,8}';
-const PAPERS = '[^,]{0,8}(?:[卡证单本药钱]|片子?|单子|报告|病历|资料|材料|结果)';
+const PAPERS = '[^,]{0,8}(?:[卡证单本药钱盒]|片子?|单子|报告|病历|资料|材料|结果)';
 /**
  * What a patient says who is going to come. Each is a whole clause, whose free words cannot turn it round: 去 takes no
  * object, because 我去社区看 is a refusal.
@@ -86,6 +86,7 @@ const SUPPORTS_VISIT = new RegExp(
 /** These give the reason for saying yes, in words that would otherwise be a reservation. */
 const URGES =
   /^(?:省得|免得)[^,]{0,3}(?:再跑|白跑|排队|忘|没号)了?,?$|^我?怕[^,]{0,4}没号了?,?$|^(?:别的|其他)时间我?[也都]+(?:没空|不行)|^不挑了/;
+const GIVES_UP_OLD = /^(?:原来|[之以]前)的?(?:那个)?号?就?(?:不要了|[取消退掉]{1,2}了?吧?),?$/;
 const SUPPORTS_VISIT_EN = new RegExp(
   `^ ?(?:and )?${anyOf(
     '(?:i will|ill|i can|well) (?:come|be there|drive|walk|take (?:the|a) \\w+|bring my (?:\\w+ )?(?:card|id|\\w+s))(?: early| on time)?',
@@ -133,7 +134,7 @@ export function isRemark({ skeleton, isComplaint }: ConsentClause, change: Chang
     // 现在有事 ends the conversation, and is no reason to cancel.
     return rest !== skeleton && SETTING.test(rest) && !/现在[^,]{0,2}(?:有|忙|没)/.test(skeleton);
   }
-  if (URGES.test(skeleton)) return true;
+  if (URGES.test(skeleton) || (change === 'move' && GIVES_UP_OLD.test(skeleton))) return true;
   if (RESERVATION.test(skeleton)) return false;
   const plain = skeleton.replace(ESCORT, '我去').replaceAll(HARMLESS_NEGATION, '正好');
   if (SUPPORTS_VISIT.test(plain) || SUPPORTS_VISIT_EN.test(plain)) return !NEGATION.test(plain);
@@ -157,5 +158,7 @@ export function isConsent(said: readonly ConsentClause[], change: Change): boole
       isAgreement(one.skeleton, change) ||
       !(isRemark(one, change) || (change === 'cancel' && AFFIRMS.test(text) && DISCARDS.test(one.skeleton))),
   );
-  return isAgreement(text, change) || isAgreement(rest.map(({ skeleton }) => skeleton).join(''), change);
+  // Before 就这个, 算了 gives up a wish and not the request.
+  const settled = change === 'cancel' ? text : text.replace(/^那?算了,(?=那?就[这它他她])/, '');
+  return isAgreement(settled, change) || isAgreement(rest.map(({ skeleton }) => skeleton).join(''), change);
 }

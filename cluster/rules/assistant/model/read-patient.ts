@@ -6,7 +6,7 @@ import type { Understanding } from './understanding.js';
 export const PLAIN_SURNAMES =
   '王李张刘陈杨赵吴徐孙朱胡郭何罗郑梁谢宋唐许韩冯邓曹彭曾肖董袁潘蒋蔡杜苏魏吕丁沈姚卢姜崔谭陆范汪廖贾韦邹孟熊秦邱尹薛闫雷侯陶贺郝龚邵覃戴莫孔汤傅赖葛伍倪聂俞詹翟焦柳祁殷';
 const RELATIVE = anyOf(
-  '爸爸?|妈妈?|父亲|母亲|父母|爹|老娘|老汉儿?|爷爷?|奶奶|外公|外婆|姥姥|姥爷|公公|婆婆|岳父|岳母|丈母娘|老丈人|老人家?',
+  '老太太|老爷子|爸爸?|妈妈?|父亲|母亲|父母|爹|老娘|老汉儿?|爷爷?|奶奶|外公|外婆|姥姥|姥爷|公公|婆婆|岳父|岳母|丈母娘|老丈人|老人家?',
   '老公|老婆|爱人|丈夫|妻子|太太|媳妇儿?|老伴儿?|对象|[男女]?朋友|儿子|女儿|闺女|孩子|小孩儿?|娃娃?|宝宝|小朋友|孙子|孙女|外孙女?',
   '哥哥|姐姐|弟弟|妹妹|(?<=我)[哥姐弟妹娘]|叔叔|舅舅|姑姑|(?<=我)(?:阿姨|先生)|侄[子女]|家[里]?人|家属|亲戚|同事|邻居|别人',
 );
@@ -61,7 +61,7 @@ const SYNONYMS = [
   '老伴 老伴儿 爱人',
   '老公 丈夫 先生 husband',
   '老婆 妻子 太太 媳妇 媳妇儿 wife',
-  '老人 老人家',
+  '老人 老人家 老太太 老爷子',
 ].map((line) => line.split(' '));
 /** A general word, and the relatives whom it may mean. */
 const GENERAL: Readonly<Record<string, readonly string[]>> = {
@@ -95,7 +95,9 @@ export function inPatientsWords(text: string, relative: string | undefined): str
     .replaceAll(MENTION, (whole, word: string, at: number) => {
       // 他爸 and 小女儿 are other people than 爸 and 女儿.
       if (!isSame(kinOf(word)) || /[他她大小二个的]$/.test(text.slice(0, at))) return whole;
-      const isNamed = /^(?:看病?|[看挂约]的)(?:,|$)/.test(text.slice(at + whole.length));
+      const rest = text.slice(at + whole.length);
+      const isNamed =
+        /^(?:看病?|[看挂约]的)(?:,|$)/.test(rest) || (text[at - 1] === ',' && /^(?:,|$)/.test(rest));
       return /^[a-z]/.test(word) ? 'me' : isNamed ? '我本人' : '我';
     })
     .replaceAll(PRONOUN, (pronoun, at: number, all: string) =>

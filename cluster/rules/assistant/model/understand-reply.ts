@@ -26,6 +26,7 @@ import { asksForDays, findNewClinic, hasNoRoomForName, isReason, readNotice } fr
 import { findShiftDays } from './read-when.js';
 import { readWish } from './read-wish.js';
 import { cleanText, respell } from './respell.js';
+import { hoursOf } from './time-ranges.js';
 import { findSecondRequest, understand, withoutUndefined } from './understand.js';
 import type { Intent, IntentOdds, Understanding, UnderstandingContext, Wish } from './understanding.js';
 import { PET_NAME } from './unknown-words.js';
@@ -65,6 +66,8 @@ const HOLDS_CLINIC = /(?:[出坐]不?[出坐]?诊|上不?上?班|有没?有?门�
 const ARRIVAL = /@(?:左右|[之以]?前)?就?(?:到|出[门发])/;
 const STATEMENT =
   /^[那哦嗯啊]?(?:[我他她]|到[时了]|上次|医保卡|家里|孩子|老伴|[儿孙]子|女儿)[^,]{3}|^(?:i|im|ill|my) \w+ \w/;
+/** 看下周三 is "have a look at Wednesday" as well as "look at next Wednesday". */
+const UNCLEAR_WEEK = /(?:(?:帮[我忙]|麻烦你?|给我)看|[查问瞅])下(?:周|星期|礼拜)[一二三四五六日天]/;
 const SHIFT_MINUTES = /(?:(早|提前|往前.?)|晚|迟|[往推延]后.?)个?([半一两12])个?(?:小时|钟头)(?![到来去取])/;
 /** Where the later part of a half day begins, in minutes. */
 const LATE = { morning: 600, afternoon: 930, evening: 1140 };
@@ -313,11 +316,14 @@ function readTurn(
     position !== undefined &&
     position < choices.length &&
     /^[^@]{0,3}[1-9一二三]号.?$|\bthe (?:first|second|third|\d)/.test(respelt);
-  const wish = readWish(isBarePosition ? '' : respelt, today, read, hasOld);
+  const said = readWish(isBarePosition ? '' : respelt, today, read, hasOld);
+  const isWeekUnclear = request.intent === 'book' && UNCLEAR_WEEK.test(respelt);
+  const wish = isWeekUnclear ? { ...said, wanted: said.wanted.map(hoursOf) } : said;
   const intent = open === 'other' || request.isGuess === undefined ? request.intent : open;
   const wishes = intent === 'book' || intent === 'move' || intent === 'guide' || isChoosingTime;
   const unmet = [
     ...new Set(wishes ? answer.flatMap((one) => listUnmetWishes(one.skeleton)) : []),
+    ...(isWeekUnclear ? (['date'] as const) : []),
     ...(intent === 'appointments' && readNotice(skeleton) === 'late' ? (['message'] as const) : []),
   ];
   const givesReason = confirming === 'cancel' && remarks.length > 0;

@@ -2,7 +2,7 @@
 import { addDays } from '#cluster/base/calendar.js';
 import type { IdentityLevel } from '#cluster/contracts/business.js';
 import type { HisDepartment } from '#cluster/contracts/patient.js';
-import { hoursOf } from '#cluster/rules/assistant/model/time-ranges.js';
+import { hasDays, hoursOf } from '#cluster/rules/assistant/model/time-ranges.js';
 import type { DialogueState, Effect, Option, Place, Task, Transition, World } from './dialogue-types.js';
 import { isBookingThere, line, textValue, visitValue } from './lines.js';
 import {
@@ -173,6 +173,8 @@ function book(before: DialogueState, wanted: Task, world: World): Transition {
   if (place === undefined) return askDepartment(state, world);
   if (places.length > 1) return askWhichPlace(state, places);
   if (place.clinics.length === 0) return handOver(state, 'unavailable');
+  if (state.unmet?.includes('date') === true && !listWanted(task).some(hasDays))
+    return askDay({ ...state, unmet: state.unmet.filter((one) => one !== 'date') }, place, world);
   if ((when ?? task.extreme ?? task.asksDays) === undefined) return askDay(state, place, world);
   if (isBookable(when ?? {}, world.today)) return searchSlots(state, world, false);
   return fail({ ...state, task: { ...task, when: undefined } }, 'dayOutOfRange', (one) =>

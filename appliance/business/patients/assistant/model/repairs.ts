@@ -106,7 +106,9 @@ function clarify({ state, heard }: Turn): Transition {
     return repeat(question.options.length > 1 ? say(state, 'chooseOne') : state);
   }
   const isRestated =
-    hasValues(heard) || patient !== undefined || (intent === task?.intent && isGuess === undefined);
+    hasValues(heard) ||
+    (patient ?? heard.understanding.isSameRelative) !== undefined ||
+    (intent === task?.intent && isGuess === undefined);
   if (isRestated) return repeat(state);
   if (guidance.matches.length > 0 || heard.isEarly) return repeat(say(state, 'ifUrgent'));
   if (answer === 'no') return fail(state, undefined);

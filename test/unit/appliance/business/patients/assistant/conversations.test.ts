@@ -185,6 +185,7 @@ spec('conversations with the assistant', { deadlineMs: 120_000 }, (it) => {
       ...(await playDialogues('dev')),
       ...(await playDialogues('held')),
       ...(await playChats('open')),
+      ...(await playChats('held')),
     ];
     assert.equal(
       scores.filter(({ isCompleted }) => !isCompleted).map(({ transcript }) => transcript),

@@ -4,7 +4,12 @@ import { TRAINING_SENTENCES } from '#cluster/rules/triage/model/training/index.j
 import { triage } from '#cluster/rules/triage/model/triage.js';
 import { readSentences } from '#ops/triage/sentence-file.js';
 import { assert, spec } from '#test/support/spec.js';
-import { CALLERS_FILE, HELD_OUT_FILE, SHIPPED_POLICY } from '#test/support/triage/triage-model.js';
+import {
+  CALLERS_FILE,
+  FIRST_MESSAGES_FILE,
+  HELD_OUT_FILE,
+  SHIPPED_POLICY,
+} from '#test/support/triage/triage-model.js';
 
 /** The former substring rules missed these too. The model is trained on them. */
 const KNOWN_MISSES = [
@@ -31,6 +36,12 @@ spec('the accuracy of the triage rules', { deadlineMs: 60_000 }, (it) => {
     assert.ok(routineUnsure <= 0.12, `unsure ${routineUnsure}`);
   });
 
+  it('finds every emergency among first messages, and asks about at most 7% of the others', async () => {
+    const { misses, plainFalseAlarms, routineUnsure } = judge(await readSentences(FIRST_MESSAGES_FILE));
+    assert.equal([misses, plainFalseAlarms], [[], 0]);
+    assert.ok(routineUnsure <= 0.07, `unsure ${routineUnsure}`);
+  });
+
   it('loses no training emergency that the substring rules found, and escalates as many at once', () => {
     const { misses, sureRecall } = judge(TRAINING_SENTENCES.filter(({ label }) => label === 'emergency'));
     assert.equal(
@@ -45,6 +56,7 @@ spec('the accuracy of the triage rules', { deadlineMs: 60_000 }, (it) => {
       '降糖药快没了，周四想来开药',
       '胰岛素快没了，明天来配',
       '八点太早，老人起不来',
+      '我膝盖疼了小半年，想找个大夫瞧瞧',
       '七点半我爸起不来床',
       '喉咙息肉去哪个医院做好，痛苦吗',
     ];
