@@ -41,7 +41,11 @@ import { VALUE_DEADLINE_MS, type VoiceContract } from '#cluster/contracts/models
 import { businessFiles } from '#firmware-config/paths/business-files.js';
 import { mixerSocket } from '#firmware-config/paths/mixer-files.js';
 import { panelFiles } from '#firmware-config/paths/panel-files.js';
-import { readApplianceConfigs, type ApplianceConfigs } from '#firmware-config/load/read-config.js';
+import {
+  readApplianceConfigs,
+  readSharedSecret,
+  type ApplianceConfigs,
+} from '#firmware-config/load/read-config.js';
 import {
   findPartner,
   relayInterfaceOf,
@@ -727,6 +731,7 @@ async function main(): Promise<void> {
   const { admin, engine, notify } = await serveAdminSocket(node, {
     lineTest: new LineTest({ telephony, control, signalling, traces, isAdmitted, nextId, clock }),
     selfTest,
+    readSharedSecret: () => readSharedSecret(node),
     prompts,
     rejectedMedia,
     control,

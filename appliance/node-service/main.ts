@@ -206,11 +206,11 @@ async function openEpochs(
   replicas: ReplicaMonitor,
   onFenceChanged: (isFenced: boolean) => void,
 ): Promise<Epochs> {
-  const { site, node, own, password: siteKey, clock, log } = context;
+  const { site, node, own, clock, log } = context;
   const link: DrQueryOptions = {
     own,
     port: site.ports.nodeLink,
-    siteKey,
+    siteKey: await readFile(liveStateFiles(node).nodeLinkKey, 'utf8'),
     findStoreStatus: () => replicas.findOwnStatus(),
     onStoreStatus: (address, status) => {
       const peer = site.nodes.find((one) => one.address === address);

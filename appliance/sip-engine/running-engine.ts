@@ -91,6 +91,10 @@ export function readTlsMaterial({ tls }: Pick<EngineConfig, 'tls'>): TlsMaterial
 
 const PROXY_KEY_BYTES_MIN = 16;
 
+function readProxyKey(file: string): Buffer {
+  return readKeyFile(file, 'proxyKeyFile', PROXY_KEY_BYTES_MIN);
+}
+
 function machineAddresses(): string[] {
   return Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address));
 }
@@ -248,9 +252,7 @@ export class RunningEngine {
       heldMs: config.continuity?.heldMs ?? 0,
       tryingHeldMs: config.continuity?.tryingHeldMs ?? 0,
       gatekeeper: requests.gatekeeper,
-      ...(config.proxyKeyFile === undefined
-        ? {}
-        : { proxyKey: readKeyFile(config.proxyKeyFile, 'proxyKeyFile', PROXY_KEY_BYTES_MIN) }),
+      ...(config.proxyKeyFile === undefined ? {} : { proxyKey: readProxyKey(config.proxyKeyFile) }),
       onRefused: (why) => {
         metrics.countRefused(why);
       },
@@ -334,6 +336,12 @@ export class RunningEngine {
     await Promise.race([resumed, clock.sleep(RESUME_TIMEOUT_MS)]);
   }
 
+  #reloadKeys(): void {
+    const { proxyKeyFile } = this.#parts.config;
+    this.reloadTls();
+    if (proxyKeyFile !== undefined) this.engine.proxyKey.replace(readProxyKey(proxyKeyFile));
+  }
+
   #applyPeers({ users, carriers, gatewayPhones, reserved, fallback, lines }: Peers): void {
     this.#lines.setPlans(lines);
     this.#digest?.replace(users, carriers, gatewayPhones);
@@ -364,6 +372,7 @@ export class RunningEngine {
         lag: this.#lag,
         peers: this.#peers,
         digest: this.#digest,
+        reloadKeys: this.#reloadKeys.bind(this),
         findAddress: (addressId) => config.serviceAddresses.find(({ id }) => id === addressId)?.address,
       });
       // Any process with access to the socket's directory, in practice call control, can command a takeover.

@@ -186,6 +186,8 @@ export const CALL_CONTROL_CONTRACT = {
     seat: shortText,
     after: optional(shortText),
   }).returns<LiveTranscript>(),
+  /** Reads the shared secret from the telephony config again. Calls and the link to the partner are not affected. */
+  reloadKeys: method({}).returns<{ readonly done: true }>(),
   /** Starts or stops draining. Returns the number of calls that remain. */
   drain: method({ isDraining: boolean }).returns<{ readonly isDraining: boolean; readonly calls: number }>(),
 

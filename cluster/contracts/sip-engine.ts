@@ -121,6 +121,8 @@ export const SIP_ENGINE_CONTRACT = {
     /** The `LinePlans` of the dedicated lines. */
     lines: optional(anyValue),
   }).returns<Empty>(),
+  /** Reads the TLS files and the proxy key again. Calls and connections are not affected. */
+  reloadKeys: method({}).returns<Empty>(),
   /** Returns the messages of the last 30 s that have these Call-IDs. Each message is returned only once. */
   takeMessages: method({ sipCallIds: array(string) }).returns<TakenMessages>(),
 };

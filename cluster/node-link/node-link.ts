@@ -18,7 +18,7 @@ export interface NodeLinkOptions {
   readonly own: { readonly id: string; readonly address: string };
   readonly partner: { readonly id: string; readonly address: string };
   readonly port: number;
-  /** The site secret, at least 32 bytes. The link key is derived from it. */
+  /** The site secret, at least 32 bytes. The link key is derived from it for each new connection. */
   readonly siteKey: Buffer;
   /** The link counts as down after three missed heartbeats. Must be equal on both nodes. Default: 100 ms. */
   readonly heartbeatIntervalMs?: number;
@@ -60,7 +60,6 @@ function linkKey(siteKey: Buffer): Buffer {
 
 export class NodeLink {
   readonly #options: NodeLinkOptions;
-  readonly #key: Buffer;
   #server: Server | undefined;
   #socket: TLSSocket | undefined;
   #isUp = false;
@@ -78,7 +77,10 @@ export class NodeLink {
 
   constructor(options: NodeLinkOptions) {
     this.#options = options;
-    this.#key = linkKey(options.siteKey);
+  }
+
+  get #key(): Buffer {
+    return linkKey(this.#options.siteKey);
   }
 
   get isUp(): boolean {

@@ -377,6 +377,10 @@ export const TelephonyConfigSchema = Type.Object(
       description:
         'Enter a secret of 64 lower-case hex digits, such as the output of "openssl rand -hex 32".',
     }),
+    /** The shared secret from before the first replacement or removal. `wardline apply` sets it. Default: `sharedSecret`. */
+    localSecret: Type.Optional(
+      Type.String({ pattern: '^[0-9a-f]{64}$', description: 'Remove this field; Wardline sets it.' }),
+    ),
     digestAlgorithms: Type.Array(
       Type.Enum(['SHA-256', 'MD5'], {
         description: fillHint(requestHints.use, { choices: '"SHA-256" or "MD5"' }),

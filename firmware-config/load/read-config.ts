@@ -117,6 +117,12 @@ function checkConsistency(telephony: Telephony, context: TelephonyContext): void
   if (problems.length > 0) throw invalidConfig('telephony', problems);
 }
 
+/** For a running service, whose site config may be older than the file. @throws CONFIG_UNREADABLE */
+export async function readSharedSecret({ paths }: NodeConfig): Promise<string> {
+  const read = await readJson('telephony', `${paths.config}/telephony.json`);
+  return (openChecksummed('telephony', read).config as Telephony).sharedSecret;
+}
+
 export interface CallConfigPaths {
   readonly telephony: string;
   readonly routing: string;

@@ -11,6 +11,8 @@ export interface LiveStateFiles {
   /** The same password is stored in one file per user, because no group contains all of them. */
   readonly passwordOfEngine: string;
   readonly passwordOfNode: string;
+  /** The key with which the node services of all nodes exchange their reports. */
+  readonly nodeLinkKey: string;
 }
 
 export function liveStateFiles({ paths: { config } }: NodeConfig): LiveStateFiles {
@@ -19,5 +21,6 @@ export function liveStateFiles({ paths: { config } }: NodeConfig): LiveStateFile
     key: `${config}/live-state-key.pem`,
     passwordOfEngine: `${config}/sip-live-state.password`,
     passwordOfNode: `${config}/node-live-state.password`,
+    nodeLinkKey: `${config}/node-link.key`,
   };
 }

@@ -37,6 +37,28 @@ export function renderMediaSources(networks: readonly string[]): string {
   return `flush set ${set}\nadd element ${set} { ${networks.join(', ')} }\n`;
 }
 
+/** It exists while services that have not been restarted since a removal still know the removed machine. */
+export function removedAddressesPath(node: NodeConfig): string {
+  return `${hostFiles(node).runFolder}/removed.nft`;
+}
+
+/** Renders the commands that drop packets from these addresses. Calls on one that this node holds still pass. */
+export function renderRemovedAddresses(addresses: readonly string[]): string {
+  return addresses
+    .flatMap((address) =>
+      ['removed', 'service'].map((set) => `add element inet wardline ${set} { ${address} }\n`),
+    )
+    .join('');
+}
+
+/** The rules precede those for established connections. The host service's port tells the machine of its revocation. */
+function removedRules({ ports }: Site): string[] {
+  return [
+    '    ip saddr @removed meta l4proto != tcp drop',
+    `    ip saddr @removed tcp dport != ${String(ports.host)} drop`,
+  ];
+}
+
 function addressSet(name: string, addresses: readonly string[]): string[] {
   // nft rejects an empty list.
   const elements = addresses.length === 0 ? [] : [`    elements = { ${addresses.join(', ')} }`];
@@ -271,7 +293,7 @@ function inputChain(site: Site, node: NodeConfig, network: NetworkSettings): str
       : []),
     '    iif lo accept',
     ...ICMP,
-    ...(isFull ? [`    ip daddr @service${onlyMedia} goto to-service`] : []),
+    ...(isFull ? [...removedRules(site), `    ip daddr @service${onlyMedia} goto to-service`] : []),
     '    ct state established,related accept',
     ...(role === 'vault' ? [] : [`    ip saddr @voters tcp dport { ${voterPorts.join(', ')} } accept`]),
     ...(isFull ? fullNodeRules(site, node) : []),
@@ -315,6 +337,7 @@ function serviceRules(site: Site, node: NodeConfig, telephony: Telephony | undef
     throw new RangeError(`node ${node.nodeId} handles calls but has no telephony config`);
   return [
     ...addressSet('service', serviceAddresses(site, node)),
+    ...addressSet('removed', []),
     ...untrackedChains(site, node),
     ...mediaChain(mediaNetworksOf(site, telephony)),
     ...serviceChain(site),
@@ -344,8 +367,10 @@ export function renderNftables(
     ...inputChain(site, node, network),
     ...(role === 'vault' ? [] : loopbackChain(site, node)),
     '}',
-    // With a wildcard in its name, the file may be missing.
-    ...(role === 'full' ? [`include "${mediaSourcesPath(node).replace(/t$/, '[t]')}"`] : []),
+    // With a wildcard in its name, a file may be missing.
+    ...(role === 'full' ? [mediaSourcesPath(node), removedAddressesPath(node)] : []).map(
+      (path) => `include "${path.replace(/t$/, '[t]')}"`,
+    ),
   ];
   return `${lines.join('\n')}\n`;
 }

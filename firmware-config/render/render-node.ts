@@ -14,6 +14,7 @@ import {
   makeFirstCodeKey,
   makeLiveStateCertificate,
   makeLiveStatePassword,
+  makeNodeLinkKey,
   makeNonceKey,
   makeProxyKey,
   makePanelSeed,
@@ -97,6 +98,7 @@ function liveStateFilesOf(site: Site, node: NodeConfig, telephony: Telephony): R
     secret(`${config}/redis-own.conf`, renderRedisOwnConf(site, node, password)),
     secret(`${config}/rtpengine.conf`, renderRtpengineConf(site, node, password)),
     secret(files.passwordOfNode, password),
+    secret(files.nodeLinkKey, makeNodeLinkKey(telephony)),
   ];
   if (findPartner(site, node.nodeId) === undefined) return alone;
   const { certificate, key } = makeLiveStateCertificate(telephony);

@@ -110,7 +110,7 @@ export function verifyPin(pin: string, pinHash: string): Promise<boolean> {
   });
 }
 
-type Shared = Pick<Telephony, 'sharedSecret'>;
+type Shared = Pick<Telephony, 'sharedSecret' | 'localSecret'>;
 
 /**
  * Derives a key that both nodes share. Processes started months apart must agree on it, so it depends on nothing that
@@ -120,12 +120,17 @@ function makeSharedKey({ sharedSecret }: Shared, purpose: string): Buffer {
   return createHmac('sha256', Buffer.from(sharedSecret, 'hex')).update(`wardline ${purpose}`).digest();
 }
 
+/** Derives a key that by itself admits no other machine, and so stays when a machine is revoked (ADR 166). */
+function makeLocalKey({ sharedSecret, localSecret = sharedSecret }: Shared, purpose: string): Buffer {
+  return makeSharedKey({ sharedSecret: localSecret }, purpose);
+}
+
 /**
  * Derives the key for digest nonces.
  * @returns 64 hexadecimal digits.
  */
 export function makeNonceKey(telephony: Shared): string {
-  return makeSharedKey(telephony, 'nonce key').toString('hex');
+  return makeLocalKey(telephony, 'nonce key').toString('hex');
 }
 
 /**
@@ -150,6 +155,11 @@ export function makeLinkKey(telephony: Shared): Buffer {
  * @returns 64 hexadecimal digits.
  */
 export function makeLiveStatePassword(telephony: Shared): string {
+  return makeLocalKey(telephony, 'live state password').toString('hex');
+}
+
+/** Derives the key for the link between the node services. A node of release 1.3 uses its Redis password there. */
+export function makeNodeLinkKey(telephony: Shared): string {
   return makeSharedKey(telephony, 'live state password').toString('hex');
 }
 

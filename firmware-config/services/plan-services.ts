@@ -256,7 +256,7 @@ function planNodeService(site: Site, node: NodeConfig, hasPartner: boolean): Ser
     description: 'node service: address ownership and health',
     command: ourCommand(node, 'node', [ONE_HELPER_THREAD]),
     prepare: [
-      ...grantRead(NODE_USER, liveStateFiles(node).passwordOfNode),
+      ...grantRead(NODE_USER, liveStateFiles(node).passwordOfNode, liveStateFiles(node).nodeLinkKey),
       grantStoreLogin(node, 'node', NODE_USER),
       ...(hasPartner ? [makeVrrpFiles(site, node)] : []),
     ],

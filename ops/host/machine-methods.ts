@@ -5,7 +5,10 @@ import { replaceFile } from '#cluster/base/durable-file.js';
 import type { HostStatus, MeasuredCapacity } from '#cluster/contracts/host.js';
 import { relayLoopbackOf } from '#firmware-config/derive/site-nodes.js';
 import { hostFiles } from '#firmware-config/paths/host-files.js';
+import { unitName } from '#firmware-config/render/systemd-unit.js';
 import { opsErrors } from '../errors.js';
+import { findHeld, releaseHeld } from '../membership/held-restarts.js';
+import { applyCommand } from '../membership/installed.js';
 import type { Guards } from './guards.js';
 import type { HostContext, HostHandlers } from './host-context.js';
 import { measureCapacity } from './measure-capacity.js';
@@ -53,6 +56,7 @@ export function machineMethods(
   return {
     hostStatus: async () => ({
       ...guards.read(),
+      isRestartDue: (await findHeld(node)) !== undefined,
       capacity: await readFile(capacityFile(context), 'utf8')
         .then((text) => JSON.parse(text) as HostStatus['capacity'])
         .catch(() => null),
@@ -90,9 +94,11 @@ export function machineMethods(
       restartedMs = clock.monotonicMs();
       log.warn({ scope }, 'restart of this machine requested');
       // A restarted vault would be locked, and calls do not depend on it.
-      await (scope === 'reboot'
-        ? manager.reboot()
-        : manager.restartAll(services.filter((name) => name !== 'vault')));
+      const names = services.filter((name) => name !== 'vault');
+      if (scope === 'reboot') await manager.reboot();
+      // After a removal there may also be services to stop, and an address to give up.
+      else if (await releaseHeld(node, names.map(unitName))) await manager.startApply(applyCommand(node));
+      else await manager.restartAll(names);
       return { isDone: false };
     },
   };

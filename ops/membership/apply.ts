@@ -11,6 +11,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import { MEMBERS_FILE } from '#cluster/pki/credentials.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { getHost, hostsOf } from '#firmware-config/derive/site-nodes.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { readCallConfigs } from '#firmware-config/load/read-config.js';
@@ -22,7 +23,7 @@ import {
   TIME_LIMITS,
   TIME_SOURCES_FILE,
 } from '#firmware-config/render/machine-network.js';
-import { nftablesPath, renderAddressFence } from '#firmware-config/render/nftables.js';
+import { nftablesPath, removedAddressesPath, renderAddressFence } from '#firmware-config/render/nftables.js';
 import { renderNode, type RenderedFile } from '#firmware-config/render/render-node.js';
 import { renderSystem } from '#firmware-config/render/render-system.js';
 import { signallingFirst, unitName } from '#firmware-config/render/systemd-unit.js';
@@ -36,7 +37,9 @@ import type { Run } from '../settings/setting-kind.js';
 import { readSettings } from './settings-files.js';
 import { repairSnapshot } from './repair-snapshot.js';
 import { repeatDuplicateCheck, takeOwnAddress } from './own-address.js';
-import { orderRestarts, planRestarts } from './plan-restarts.js';
+import { decideRestarts, findHeld, saveHeld } from './held-restarts.js';
+import { carriesCalls, listReloadable, orderRestarts, planRestarts } from './plan-restarts.js';
+import { reloadKeys } from './reload-keys.js';
 import {
   isRenewalDue,
   issueFiles,
@@ -46,6 +49,7 @@ import {
   revokedFile,
   StateFile,
   stateFile,
+  type SiteSecrets,
   type SiteState,
 } from './state-files.js';
 
@@ -85,12 +89,17 @@ export async function renderPkiFolder(
   ];
 }
 
+function withSecrets(given: Telephony, { sharedSecret, localSecret }: SiteSecrets): Telephony {
+  const { localSecret: _given, ...telephony } = given;
+  return { ...telephony, sharedSecret, ...(localSecret === undefined ? {} : { localSecret }) };
+}
+
 async function renderAll(state: SiteState, node: NodeConfig, nowWallMs: number): Promise<RenderedFile[]> {
   const { site, secrets, timeServer } = state;
   const { config } = node.paths;
   const paths = { telephony: `${config}/telephony.json`, routing: `${config}/routing.json` };
   const read = secrets && (await readCallConfigs(paths, site));
-  const calls = read && { ...read, telephony: { ...read.telephony, sharedSecret: secrets.sharedSecret } };
+  const calls = read && { ...read, telephony: withSecrets(read.telephony, secrets) };
   const hostName = hostNameOf({ site, settings: await readSettings(node) });
   const network = await readNetwork(node.paths);
   return [
@@ -126,6 +135,37 @@ export async function listServiceUnits(): Promise<string[]> {
   return signallingFirst(await listUnits()).filter((name) => name !== PACKET_FILTER && !name.includes('@'));
 }
 
+/**
+ * Loads the packet filter, and shuts out a revoked machine. The services that carry calls continue meanwhile.
+ * @returns The units to restart now, and whether others wait for the node's turn.
+ */
+async function shutOut(state: SiteState, node: NodeConfig, paths: readonly string[], run: Run, clock: Clock) {
+  const { site, revocation } = state;
+  const isRevoking = revocation !== undefined && paths.includes(`${pkiFolder(node)}/${MEMBERS_FILE}`);
+  const engine = await run('systemctl', 'show', '--property=ActiveState', '--value', unitName('sip-engine'));
+  const isServing = engine.trim() !== 'inactive';
+  const reloadable = isServing ? listReloadable(node, paths) : [];
+  const due = planRestarts(
+    planServices(site, node),
+    paths.filter((path) => !reloadable.includes(path)),
+  );
+  const { now, later } = decideRestarts({ state, isRevoking, isServing, held: await findHeld(node), due });
+  if (later !== undefined) await saveHeld(node, later);
+  else await rm(removedAddressesPath(node), { force: true });
+  await run('systemctl', 'reload-or-restart', PACKET_FILTER);
+  const restarts = new Set(now);
+  for (const [unit, error] of reloadable.length > 0 ? await reloadKeys(site, node, clock) : []) {
+    process.stderr.write(
+      `${unit} has not loaded the new keys; restarting it: ${describeErrorChain(error)}\n`,
+    );
+    restarts.add(unit);
+  }
+  // New keys apply only to new connections. That keeps the links between the remaining nodes up.
+  for (const address of isRevoking ? revocation.addresses : [])
+    await run('ss', '--kill', '--tcp', 'dst', address);
+  return { restarts: [...restarts], isHolding: later !== undefined };
+}
+
 async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: Clock): Promise<void> {
   const files = await renderAll(state, node, clock.wallMs());
   const changed: RenderedFile[] = [];
@@ -156,12 +196,14 @@ async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: C
   if (paths.includes(TIME_SOURCES_FILE) || paths.includes(TIME_LIMITS.path))
     await run('systemctl', 'try-restart', 'chrony');
   await takeOwnAddress(state, node, run);
-  await run('systemctl', 'reload-or-restart', PACKET_FILTER);
+  const { restarts, isHolding } = await shutOut(state, node, paths, run, clock);
+  const ended = isHolding ? obsolete.filter((name) => !carriesCalls(name)) : obsolete;
 
-  const restarts = planRestarts(planServices(state.site, node), paths);
   await repeatDuplicateCheck(state, node);
-  const { stops, signalling, first, last } = orderRestarts(restarts);
-  for (const names of [stops, obsolete]) if (names.length > 0) await run('systemctl', 'stop', ...names);
+  const { stops, signalling, first, last } = orderRestarts(
+    restarts.filter((name) => !obsolete.includes(name)),
+  );
+  for (const names of [stops, ended]) if (names.length > 0) await run('systemctl', 'stop', ...names);
   await run('systemctl', 'reset-failed', 'wardline-*');
   // Whatever the outcome, they must be started again.
   if (signalling.length > 0) await run('systemctl', 'stop', ...signalling).catch(() => undefined);
@@ -169,10 +211,11 @@ async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: C
   if (first.length > 0) await run('systemctl', 'restart', ...first).catch(() => undefined);
   if (last.length > 0) await run('systemctl', 'restart', '--no-block', ...last);
   await pending.write([]);
-  for (const name of obsolete) await rm(`${UNITS}/${name}`);
-  if (obsolete.length > 0) await run('systemctl', 'daemon-reload');
+  if (!isHolding) await saveHeld(node, undefined);
+  for (const name of ended) await rm(`${UNITS}/${name}`);
+  if (ended.length > 0) await run('systemctl', 'daemon-reload');
   await run('systemctl', 'start', ...enabled);
-  await dropFormerAddresses(state, node, run);
+  if (!isHolding) await dropFormerAddresses(state, node, run);
 }
 
 /** A node may still hold a service address that has been changed, or that of a partner that has been removed. */

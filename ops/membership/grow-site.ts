@@ -62,16 +62,29 @@ export async function planSite(site: Site, request: InvitationRequest): Promise<
 }
 
 /** Revokes a host's keys, if it has any, and changes every secret with which its disk could still reach the store or its partner. */
-export function revokeHost(state: FullState, hostId: string): Pick<FullState, 'revoked' | 'secrets'> {
+export function revokeHost(
+  state: FullState,
+  hostId: string,
+): Pick<FullState, 'revoked' | 'revocation' | 'secrets'> {
   const keys = state.publicKeys[hostId];
-  const role = keys && getHost(state.site, hostId).role;
+  const host = keys && getHost(state.site, hostId);
+  const role = host?.role;
+  const { sharedSecret, localSecret = sharedSecret } = state.secrets;
   return {
+    revocation: host && {
+      revision: state.revision + 1,
+      addresses: [host.address, host.serviceAddress ?? []].flat(),
+    },
     revoked: [...state.revoked, ...Object.values(keys ?? {}).map(fingerprintOfPem)],
     secrets: {
       ...state.secrets,
       ...(role === 'full' || role === 'witness' ? { storeKey: createPrivatePem() } : {}),
       ...(role === 'full'
-        ? { sharedSecret: randomBytes(32).toString('hex'), panelSecret: randomBytes(32).toString('hex') }
+        ? {
+            localSecret,
+            sharedSecret: randomBytes(32).toString('hex'),
+            panelSecret: randomBytes(32).toString('hex'),
+          }
         : {}),
     },
   };

@@ -24,6 +24,7 @@ import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { opsErrors } from '../errors.js';
 import { JOIN_CONTRACT, PEER_CONTRACT, type HostPeerContract, type Versions } from './contract.js';
 import { membershipErrors } from './errors.js';
+import { findHeld } from './held-restarts.js';
 import { Invitations } from './invitations.js';
 import { checkRemoval, removeHost } from './removals.js';
 import {
@@ -165,7 +166,12 @@ export class MembershipService {
       const state = await getFullState(node);
       const changed = await change(state);
       if (changed === undefined) return undefined;
-      await stateFile(node).write({ ...state, ...changed, revision: state.revision + 1 });
+      await stateFile(node).write({
+        ...state,
+        ...changed,
+        revision: state.revision + 1,
+        revocation: undefined,
+      });
       return state;
     });
     if (former === undefined) return;
@@ -185,6 +191,7 @@ export class MembershipService {
     const { node, startApply, clock } = this.#options;
     await this.#fetchFromAll();
     if ((await revokedFile(node).find()) === true) return startApply();
+    if ((await findHeld(node))?.isReleased === true) await startApply();
     await this.#openFirewall();
     const { site, secrets } = await stateFile(node).get();
     const { problem } = await this.#ensureApplied();

@@ -1,17 +1,53 @@
 /** Decides which services must restart for changed files. Pure. */
 import { MEMBERS_FILE } from '#cluster/pki/credentials.js';
+import { liveStateFiles } from '#firmware-config/paths/live-state-files.js';
+import { sipEngineFiles } from '#firmware-config/paths/sip-engine-files.js';
 import { SIGNALLING_UNITS, unitName } from '#firmware-config/render/systemd-unit.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
 import type { ServiceSpec } from '#firmware-config/services/service-spec.js';
 
-/** The other services follow the pinned keys by themselves, or restart because their store password changes too. */
+/** The other services follow the pinned keys by themselves. */
 const RESTART_FOR_MEMBERS = ['admin', 'host'];
 const NOT_NEEDED_FOR_CALLS = ['admin', 'business', 'public', 'speech', 'vault', 'shadow', 'host'];
 /** The store, and the clients that would otherwise use their former passwords once it is back. */
 const STOPPED_EARLY = ['rqlited', 'admin', 'business'];
+/** Their restart would end or disturb a call or its recording. */
+const CARRY_CALLS = [
+  'redis-own',
+  'redis-partner',
+  'rtpengine',
+  'sip-engine',
+  'calls',
+  'keepalived',
+  'recorder',
+  'mixer',
+  'speech',
+];
+
+export function carriesCalls(unit: string): boolean {
+  return CARRY_CALLS.map(unitName).includes(unit);
+}
+
+/**
+ * Returns the changed files that the running services load when they are told to (reload-keys.ts). Those are the files
+ * with the shared secret and its keys, if the secret has changed.
+ */
+export function listReloadable(node: NodeConfig, changedPaths: readonly string[]): string[] {
+  const { ticketKeys, proxyKey, tieKeyPair } = sipEngineFiles(node);
+  const paths = [
+    `${node.paths.config}/telephony.json`,
+    ticketKeys,
+    proxyKey,
+    tieKeyPair,
+    liveStateFiles(node).key,
+  ];
+  return changedPaths.includes(proxyKey) ? changedPaths.filter((path) => paths.includes(path)) : [];
+}
 
 /**
  * A service restarts if its unit has changed, or a file that its commands name. Only rqlited and its guard name their
- * certificates; the other services load a renewed one, and a new data key, while they run. The panel restarts for a new CA.
+ * certificates; the other services load a renewed one, a new data key and a new store password while they run.
+ * The panel restarts for a new CA.
  * @returns Unit names.
  */
 export function planRestarts(services: readonly ServiceSpec[], changedPaths: readonly string[]): string[] {
@@ -20,7 +56,7 @@ export function planRestarts(services: readonly ServiceSpec[], changedPaths: rea
       const named = new Set([...command, ...prepare.flat()]);
       return changedPaths.some(
         (path) =>
-          (named.has(path) && !path.endsWith('-data-key')) ||
+          (named.has(path) && !/-(data-key|store-password)$/.test(path)) ||
           (path.endsWith('/ca.pem') && name === 'admin') ||
           path.endsWith(`/${unitName(name)}`) ||
           (path.endsWith(`/${MEMBERS_FILE}`) && RESTART_FOR_MEMBERS.includes(name)),

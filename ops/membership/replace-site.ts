@@ -36,5 +36,5 @@ export async function replaceSite(node: NodeConfig, site: Site): Promise<void> {
   const state = await getFullState(node);
   if (describeVaultHosts(site) !== describeVaultHosts(state.site))
     throw membershipErrors.VAULT_HOST_LOCAL_SETTING();
-  return stateFile(node).write({ ...state, revision: state.revision + 1, site });
+  return stateFile(node).write({ ...state, revision: state.revision + 1, site, revocation: undefined });
 }

@@ -55,7 +55,7 @@ export async function planRemoval(
   const revision = state.revision + 1;
   return {
     ...state,
-    ...revokeHost(state, hostId),
+    ...revokeHost({ ...state, site: before }, hostId),
     revision,
     site,
     publicKeys: Object.fromEntries(Object.entries(state.publicKeys).filter(([id]) => id !== hostId)),

@@ -32,6 +32,8 @@ export interface SiteSecrets {
   readonly storeKey: string;
   /** `sharedSecret` of the telephony config. It changes when a full node is replaced. */
   readonly sharedSecret: string;
+  /** The first value of `sharedSecret`, once that has changed. */
+  readonly localSecret?: string;
   /** See `CallConfigs`. A site that lacks it does not get it later, because browsers would reject the new certificate. */
   readonly panelSecret?: string;
   /** The public half of the join key (join-key.ts). */
@@ -65,6 +67,12 @@ export interface FormerAddresses {
   readonly serviceAddress?: string | undefined;
 }
 
+interface Revocation {
+  readonly revision: number;
+  /** The revoked machine's own address, and its service address if it had one. */
+  readonly addresses: readonly string[];
+}
+
 export interface SiteState {
   /** A host takes any higher revision from a full node. A vault host takes only a part of it (vault-host.ts). */
   readonly revision: number;
@@ -75,6 +83,8 @@ export interface SiteState {
   /** Keyed by host ID. */
   readonly publicKeys: Readonly<Record<string, HostKeys>>;
   readonly revoked: Members['revoked'];
+  /** The latest replacement or removal, until another change of the site restarts the services. Only on full nodes. */
+  readonly revocation?: Revocation | undefined;
   /** Oldest first. */
   readonly moved?: readonly FormerAddresses[] | undefined;
   /** The latest rotation of the site's keys. */

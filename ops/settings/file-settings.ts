@@ -42,6 +42,7 @@ const SITE_RULES: Rules<Site> = {
 const TELEPHONY_RULES: Rules<Telephony> = {
   version: 'installed',
   sharedSecret: 'installed',
+  localSecret: 'installed',
   realm: 'named',
   digestAlgorithms: 'named',
   featureCodes: 'named',

@@ -38,6 +38,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/call-control/routing/model/decide-route.ts',
       'appliance/call-control/routing/model/decide-trigger.ts',
       'appliance/call-control/routing/model/judge-heard.ts',
+      'ops/membership/held-restarts.ts',
     ],
     otherTests: [
       'test/unit/appliance/call-control/acd/model/dispatch-state.test.ts',

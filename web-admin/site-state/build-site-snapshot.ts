@@ -114,13 +114,16 @@ function daemonsOf({ report, control }: NodeSnapshot): readonly DaemonStatus[] {
 
 function nodeOf(
   site: SiteConfig['nodes'][number],
-  { seen: all, services = [] }: SnapshotInput,
+  { site: { nodes }, seen: all, services = [] }: SnapshotInput,
 ): SnapshotNode {
   const { id, location, role, address, serviceAddress = null } = site;
   const seen = all.get(id);
   const known = seen?.isAnswering === true ? seen.snapshot : undefined;
   const report = known?.report;
   const status = known?.control?.status;
+  // Until its restart, call control misses a partner that has been removed.
+  const hasPartner = nodes.some((other) => other.id !== id && other.location === location);
+  const { partner, replicas } = (hasPartner && status) || {};
   const backlog = status?.records?.backlog;
   const fresh = report?.state === 'fresh' ? report.report : undefined;
   return {
@@ -145,9 +148,9 @@ function nodeOf(
     backlog: backlog?.entries ?? 0,
     backlogAgeMs: backlog?.oldestAgeMs ?? 0,
     isStoreReachable: backlog?.isStoreReachable ?? false,
-    isLinked: status?.partner?.isLinked === true,
-    aloneSinceWallMs: status?.partner?.isLinked === false ? status.partner.sinceWallMs : null,
-    unheldSinceWallMs: status?.replicas?.isHeld === false ? status.replicas.sinceWallMs : null,
+    isLinked: partner?.isLinked === true,
+    aloneSinceWallMs: partner?.isLinked === false ? partner.sinceWallMs : null,
+    unheldSinceWallMs: replicas?.isHeld === false ? replicas.sinceWallMs : null,
     isolatedSinceWallMs: fresh?.isolatedSinceWallMs ?? null,
     ...(fresh?.stalls === undefined ? {} : { stalls: fresh.stalls }),
     ...(fresh?.lines === undefined ? {} : { lines: [...fresh.lines] }),

@@ -44,7 +44,7 @@ export class HostMonitor {
     if (this.#misses > MISSES_MAX)
       return [{ code: 'hostServiceDown', severity: 'warning', params: { node } }];
     if (this.#status === undefined) return [];
-    const { firewall, frozen } = this.#status;
+    const { firewall, frozen, isRestartDue } = this.#status;
     const recent = (code: string, sinceWallMs: number | null, params = {}): FeatureAlarm[] =>
       sinceWallMs !== null && Math.abs(clock.wallMs() - sinceWallMs) < REPAIR_SHOWN_MS
         ? [{ code, severity: 'warning', params: { node, ...params }, sinceWallMs }]
@@ -59,6 +59,9 @@ export class HostMonitor {
               params: { node, detail: firewall.problem },
             },
           ]),
+      ...(isRestartDue === true
+        ? [{ code: 'restartDue', severity: 'warning' as const, params: { node } }]
+        : []),
       ...frozen.flatMap(({ service, restartedWallMs }) =>
         recent('serviceFrozen', restartedWallMs, { service }),
       ),

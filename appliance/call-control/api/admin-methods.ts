@@ -56,6 +56,7 @@ export interface AdminParts extends DeviceParts, FlowParts {
   readonly takeover: Pick<Takeover, 'notes'>;
   readonly siteRecovery: Pick<SiteRecovery, 'recovered'>;
   readonly rings: RingSignal;
+  readonly readSharedSecret: () => Promise<string>;
   readonly selfTest: Pick<SelfTest, 'findFault'>;
 }
 
@@ -430,6 +431,10 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     rollBackSettings: ({ by, insteadOf }) => settings.rollBack(by, insteadOf),
     changeStaff: async ({ change, by }) => {
       await staff.change(await withPinHashes(change), by);
+      return { done: true };
+    },
+    reloadKeys: async () => {
+      runtimeConfig.useSharedSecret(await parts.readSharedSecret());
       return { done: true };
     },
     drain: ({ isDraining }) => {

@@ -72,6 +72,8 @@ export interface RuntimeConfig {
    * @throws CONFIG_INVALID, CONFIG_WEAKENS_CHECK, or any error from the store. Nothing is activated in that case.
    */
   replaceAll(configs: ChangedConfigs, by: string, flows?: ImportedFlows, approved?: string): Promise<number>;
+  /** Replaces the secret in `telephony`. The keys are derived from that view each time they are used. */
+  useSharedSecret(secret: string): void;
   /** Starts following the store. */
   start(changes: Changes): void;
   stop(): void;
@@ -124,11 +126,13 @@ class StoredRuntimeConfig implements RuntimeConfig {
   #isOpen = false;
   #follower: JobRunner | undefined;
   #current: Telephony;
+  #sharedSecret: string;
 
   constructor(options: OpenConfigOptions, files: Files) {
     this.#options = options;
     const { given, past, configVersions, clock, log } = options;
     this.#current = given.telephony;
+    this.#sharedSecret = given.telephony.sharedSecret;
     this.telephony = liveTelephonyView(() => this.#current);
     this.#set = this.#makeSet();
     const acceptTogether = (): Promise<boolean> =>
@@ -265,7 +269,12 @@ class StoredRuntimeConfig implements RuntimeConfig {
   }
 
   #currentTelephony(): Telephony {
-    return this.#withSettings(this.staff.telephony);
+    return { ...this.#withSettings(this.staff.telephony), sharedSecret: this.#sharedSecret };
+  }
+
+  useSharedSecret(secret: string): void {
+    this.#sharedSecret = secret;
+    this.#current = this.#currentTelephony();
   }
 
   async open(): Promise<void> {

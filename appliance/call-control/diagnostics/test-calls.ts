@@ -79,7 +79,7 @@ export class TestCalls {
   constructor(options: TestCallsOptions) {
     const { telephony, sendToPartner, clock, rng } = options;
     this.#options = { ...options, log: options.log.child({ part: 'testCalls' }) };
-    this.#marks = new TestMarks(makeTestCallKey(telephony), clock, rng);
+    this.#marks = new TestMarks(() => makeTestCallKey(telephony), clock, rng);
     this.#startedWallMs = clock.wallMs();
     this.#dialler = new TestDialler({
       ...this.#options,

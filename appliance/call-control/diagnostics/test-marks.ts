@@ -18,12 +18,12 @@ function isCurrent(mark: string, nowWallMs: number): boolean {
 }
 
 export class TestMarks {
-  readonly #key: Buffer;
+  readonly #key: () => Buffer;
   readonly #clock: Clock;
   readonly #rng: Rng;
   readonly #used = new Set<string>();
 
-  constructor(key: Buffer, clock: Clock, rng: Rng) {
+  constructor(key: () => Buffer, clock: Clock, rng: Rng) {
     this.#key = key;
     this.#clock = clock;
     this.#rng = rng;
@@ -49,7 +49,7 @@ export class TestMarks {
   }
 
   #sign(signed: string, number: string): string {
-    const proof = createHmac('sha256', this.#key).update(`${signed} ${number}`).digest('hex');
+    const proof = createHmac('sha256', this.#key()).update(`${signed} ${number}`).digest('hex');
     return `${signed}${proof.slice(0, PROOF_DIGITS)}`;
   }
 }

@@ -36,6 +36,7 @@ export interface TieTrunksOptions {
   readonly serviceAddresses: ServiceAddresses;
   /** The `host:port` of every service address at both sites, keyed by home node ID. */
   readonly nodeEndpoints: ReadonlyMap<string, SipEndpoint>;
+  /** It changes when a machine is revoked. */
   readonly key: Buffer;
   readonly acd: Pick<Acd, 'state'>;
   readonly seats: Pick<SeatRegistry, 'findSeat' | 'isHolder' | 'nodes'>;
@@ -68,7 +69,6 @@ const AVOID_ENCRYPTION_MS = 10_000;
 
 export class TieTrunks {
   readonly #options: TieTrunksOptions;
-  readonly #user: string;
   /** The last answer of each node, keyed by home node ID. */
   readonly #answers = new Map<string, { readonly staffing: Staffing; readonly atMs: number }>();
   /** When each node last answered over TLS. */
@@ -80,7 +80,10 @@ export class TieTrunks {
 
   constructor(options: TieTrunksOptions) {
     this.#options = options;
-    this.#user = tieUserOf(options.key);
+  }
+
+  get #user(): string {
+    return tieUserOf(this.#options.key);
   }
 
   /**

@@ -54,7 +54,9 @@ export function openPartner(
     own,
     partner,
     port: site.ports.callLink,
-    siteKey: makeLinkKey(telephony),
+    get siteKey() {
+      return makeLinkKey(telephony);
+    },
     clock,
     log,
     heartbeatIntervalMs: site.callLink.heartbeatIntervalMs,

@@ -93,7 +93,9 @@ export function wireEmergencies(
     node,
     serviceAddresses,
     nodeEndpoints,
-    key: makeTieKey(options.telephony),
+    get key() {
+      return makeTieKey(options.telephony);
+    },
     acd,
     seats,
     calls,

@@ -22,6 +22,7 @@ export interface AdminParts {
     set(request: ParamsOf<SipEngineContract['setPeers']>): Promise<void>;
   };
   readonly continuity: ContinuityStatus | undefined;
+  readonly reloadKeys: () => void;
   /** Returns the IP address of a service address ID. */
   readonly findAddress: (addressId: string) => string | undefined;
 }
@@ -63,6 +64,10 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     },
     setPeers: async (params) => {
       await parts.peers.set(params);
+      return {};
+    },
+    reloadKeys: () => {
+      parts.reloadKeys();
       return {};
     },
     takeMessages: ({ sipCallIds }) => trace.take(sipCallIds),

@@ -102,6 +102,7 @@ const PROXY_KEY_BYTES = 32;
 const RESERVED_SHARE = 0.1;
 
 export class SipEngine {
+  readonly proxyKey: ProxyKey;
   readonly #options: SipEngineOptions;
   readonly #context: EngineContext;
   readonly #keeper: DialogKeeper;
@@ -119,6 +120,7 @@ export class SipEngine {
   constructor(options: SipEngineOptions) {
     this.#options = options;
     const proxyKey = new ProxyKey(options.proxyKey ?? Buffer.from(options.rng.bytes(PROXY_KEY_BYTES)));
+    this.proxyKey = proxyKey;
     this.#context = this.#makeContext(proxyKey);
     const routes = new DialogRoutes(this.#context);
     this.#keeper = new DialogKeeper(this.#context, routes);

@@ -5,7 +5,7 @@
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RealClock } from '#cluster/base/clock.js';
@@ -18,6 +18,7 @@ import { parseSite } from '#firmware-config/load/parse-site.js';
 import { renderNode } from '#firmware-config/render/render-node.js';
 import { writeRendered } from '#firmware-config/render/write-rendered.js';
 import { makeLiveStatePassword } from '#firmware-config/secrets/telephony-secrets.js';
+import { renderRedisReload } from '#ops/membership/reload-keys.js';
 import { diesWithParent, inNamespace, run } from '#ops/tooling/lab/shell.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { skipWithoutNamespaces } from '#test/support/single-mode.js';
@@ -138,5 +139,33 @@ spec('live state of a pair', { deadlineMs: 20_000 }, (it, before) => {
     assert.match(load, /swapdb/);
     assert.match(await ask([], redisOwn, 'config', 'get', 'repl-diskless-sync'), /yes/);
     assert.is((await inSpace('find', folder, '-name', '*.rdb', '-size', '+1k')).trim(), '');
+  });
+
+  it("refuses a revoked node's certificate without a restart, and keeps the link that is up", async () => {
+    const { key, certificate } = liveStateFiles(nodeOf('b'));
+    const [oldKey, old] = [`${folder}/old-key.pem`, `${folder}/old.pem`];
+    await Promise.all([copyFile(key, oldKey), copyFile(certificate, old)]);
+    const telephony = {
+      ...calls.telephony,
+      sharedSecret: 'f'.repeat(64),
+      localSecret: calls.telephony.sharedSecret,
+    };
+    const reload = async (id: string, port: number) => {
+      await writeRendered(renderNode(site, nodeOf(id), { ...calls, telephony }));
+      const input = await renderRedisReload(nodeOf(id));
+      assert.is(
+        await run(inNamespace(space, ['redis-cli', '-p', String(port)]), { clock, input }),
+        'OK\nOK\n',
+      );
+    };
+    await reload('a', redisOwn);
+    await assertRejects(ask(overTls(oldKey, old), redisLink, 'get', 'srtp'));
+    await ask([], redisOwn, 'set', 'between', 'the two');
+    await whenKnownAtB('between', 'the two');
+
+    await reload('b', redisPartner);
+    await ask([], redisOwn, 'client', 'kill', 'type', 'replica');
+    await ask([], redisOwn, 'set', 'after', 'both');
+    await whenKnownAtB('after', 'both');
   });
 });

@@ -10,7 +10,7 @@ import { findSteadyFlows, parseFlowCounts } from '#cluster/health/media-flows.js
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { renderNftables } from '#firmware-config/render/nftables.js';
+import { renderNftables, renderRemovedAddresses } from '#firmware-config/render/nftables.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
 import { diesWithParent, inNamespace, run } from '#ops/tooling/lab/shell.js';
 import { uidOf, withUids } from '#test/support/service-uids.js';
@@ -225,6 +225,35 @@ spec('a node behind its packet filter', { deadlineMs: 20_000 }, (it, before) => 
     await listenTcp(t, NODE, site.ports.rqliteRaft);
     for (const voter of [PARTNER, DR]) await connect(voter, NODE, site.ports.rqliteRaft);
     await assertRejects(connect(UNKNOWN_HOST, NODE, site.ports.rqliteRaft), /timed out/i);
+  });
+
+  it('drops everything from a removed machine, except its question to the host service', async (t) => {
+    const { redisLink, callLink, nodeLink, rqliteRaft, recorder, vault, panel, sip, host } = site.ports;
+    const ports = [redisLink, callLink, nodeLink, rqliteRaft, recorder, vault, panel, sip];
+    for (const port of [...ports, host]) await listenTcp(t, NODE, port);
+    const countOpen = async () =>
+      (await Promise.allSettled(ports.map((port) => connect(PARTNER, NODE, port)))).filter(
+        ({ status }) => status === 'fulfilled',
+      ).length;
+    const adverts = startOnNode(t, ['socat', '-u', 'IP4-RECV:112', 'STDOUT']);
+    const advertise = (input: string) =>
+      run(inNamespace(lanSpace, ['socat', '-u', 'STDIN', `IP4-SENDTO:${NODE}:112,bind=${PARTNER}`]), {
+        clock,
+        input,
+      });
+    await waitFor('VRRP arrives', () => advertise('before').then(() => adverts().includes('before')));
+    assert.is(await countOpen(), ports.length);
+
+    t.defer(loadRules);
+    await run(inNamespace(nodeSpace, ['nft', '-f', '-']), {
+      clock,
+      input: renderRemovedAddresses([PARTNER]),
+    });
+    await advertise('after');
+    assert.is(await countOpen(), 0);
+    assert.not.match(adverts(), 'after');
+    await connect(PARTNER, NODE, host);
+    await connect(DR, NODE, rqliteRaft);
   });
 
   it('allows any host to reach SIP and the panel on the node and service addresses', async (t) => {

@@ -2,7 +2,12 @@ import { randomBytes } from 'node:crypto';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { RealClock, type Timer } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import { HEARTBEAT_INTERVAL_MS, NodeLink, LINK_TIMEOUT_MS } from '#cluster/node-link/node-link.js';
+import {
+  HEARTBEAT_INTERVAL_MS,
+  NodeLink,
+  LINK_TIMEOUT_MS,
+  type NodeLinkOptions,
+} from '#cluster/node-link/node-link.js';
 import { findFreePort } from '#test/support/free-port.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { waitFor } from '#test/support/wait.js';
@@ -28,9 +33,10 @@ class End {
   readonly hadMore: boolean[] = [];
   ups = 0;
   downs = 0;
+  readonly options: NodeLinkOptions;
 
   constructor(own: typeof A, partner: typeof A, port: number, siteKey: Buffer, ownClock = clock) {
-    this.link = new NodeLink({
+    this.options = {
       own,
       partner,
       port,
@@ -48,7 +54,8 @@ class End {
         this.messages.push(message);
         this.hadMore.push(hasMore);
       },
-    });
+    };
+    this.link = new NodeLink(this.options);
     this.link.start();
   }
 }
@@ -108,6 +115,21 @@ async function openHeld(t: TestContext): Promise<{ a: End; b: End; hold: Hold }>
 }
 
 spec('node link', (it) => {
+  it('stays up when the key changes, and then admits only the new key', async (t) => {
+    const { a, b, hold } = await openHeld(t);
+    const siteKey = randomBytes(32);
+    Object.assign(b.options, { siteKey });
+    a.link.send({ kind: 'one' });
+    await waitFor('the message arrives', () => b.messages.length === 1);
+    let attempts = 0;
+    hold.server.on('connection', () => (attempts += 1));
+    hold.cut();
+    await waitFor('the former key has been tried twice', () => attempts > 2);
+    assert.is(b.ups, 1);
+    Object.assign(a.options, { siteKey });
+    await waitFor('the link is up again', () => b.ups === 2);
+  });
+
   it('marks the last of the messages that arrive together', async (t) => {
     const { a, b } = await openHeld(t);
     for (const kind of ['one', 'two', 'three']) a.link.send({ kind }, false);

@@ -18,7 +18,7 @@ spec('resetting and removing machines', (it, before) => {
 
   /** The operation's last step writes to the store, so it passes only if the rest of the site has a quorum. */
   async function remove(hostId: string): Promise<void> {
-    const start = () => operator.call('POST /api/membership/removals', { hostId });
+    const start = () => operator.call('POST /api/membership/removals', { hostId, mayInterrupt: true });
     const { operationId } = await waitFor('the removal has started', start, SLOW);
     const { state, steps } = await operator.waitForOperation(operationId);
     assert.is(state, 'passed', JSON.stringify(steps));

@@ -4,7 +4,7 @@ import { CARRIER_ADDRESS, clock, ROUTER_ADDRESS } from '#test/support/containers
 import { ANSWERS, DR_NODE, PARTNER, SLOW, type Operator } from '#test/support/containers/operator.js';
 import { scaledMs } from '#test/support/slowness.js';
 import { waitFor } from '#test/support/wait.js';
-import type { EmergencyCall } from './checker.js';
+import type { EmergencyCall, SeamlessCall } from './checker.js';
 
 /** The first is the emergency phone. */
 const PHONES = ['8001', '8002'];
@@ -13,6 +13,8 @@ const SERVERS = {
   fallbacks: [PARTNER, DR_NODE].map(({ serviceAddress = '' }) => ({ address: serviceAddress, port: 5060 })),
 };
 const ANSWER = { kind: 'answer', afterMs: 0, hangUpAfterMs: 3500 } as const;
+/** The carrier that tries each address once. */
+const ONE_TRY = 'impatient-carrier';
 const PIN = '4831';
 const FIRST_CALLER = 13_820_000_000;
 /** A caller dials once, and waits this long for a phone to ring. */
@@ -20,6 +22,7 @@ const PATIENCE_MS = scaledMs(20_000);
 const POLL_INTERVAL_MS = 250;
 
 export class Callers {
+  readonly seamless: SeamlessCall[] = [];
   readonly #farm: UaFarm;
   #count = 0;
 
@@ -40,6 +43,7 @@ export class Callers {
       retriesServers: true,
       ...SERVERS,
     });
+    await farm.open({ agent: ONE_TRY, address: CARRIER_ADDRESS, port: 5070, policy, ...SERVERS });
     const departments = ANSWERS.departments.map(({ id }) => id);
     for (const extension of PHONES) {
       const phone = { extension, media: 'rtp', departments, takesEmergencies: extension === PHONES[0] };
@@ -72,21 +76,21 @@ export class Callers {
     for (const phone of PHONES) this.#farm.register(phone).catch(() => undefined);
   }
 
-  callEmergency(): Promise<EmergencyCall> {
-    return this.#call('+861065120120');
+  callEmergency(isSeamless: boolean): Promise<EmergencyCall> {
+    return this.#call('+861065120120', isSeamless);
   }
 
-  async callReception(): Promise<void> {
-    await this.#call('+861065129000', true);
+  async callReception(isSeamless: boolean): Promise<void> {
+    await this.#call('+861065129000', isSeamless, true);
   }
 
   /** A call has rung if it has arrived at a phone or at the external emergency number. The ringback tone proves nothing. */
-  async #call(number: string, hasMenu = false): Promise<EmergencyCall> {
+  async #call(number: string, isSeamless: boolean, hasMenu = false): Promise<EmergencyCall> {
     const farm = this.#farm;
     this.#count += 1;
     const caller = String(FIRST_CALLER + this.#count);
     const dialledMs = clock.monotonicMs();
-    const call = await farm.call('carrier', number, `+86${caller}`);
+    const call = await farm.call(isSeamless ? ONE_TRY : 'carrier', number, `+86${caller}`);
     let isInMenu = hasMenu;
     while (clock.monotonicMs() < dialledMs + PATIENCE_MS) {
       const { progress, audio } = await farm.report(call);
@@ -97,11 +101,17 @@ export class Callers {
       }
       await clock.sleep(POLL_INTERVAL_MS);
     }
-    const { times, status } = await farm.report(call);
+    const { times, status, endedBy } = await farm.report(call);
     const legs = (await Promise.all([...PHONES, 'carrier'].map((agent) => farm.calls(agent)))).flat();
     const rung = legs.find((leg) => leg.isIncoming && leg.caller.endsWith(caller));
     const rangMs = rung?.times.invite;
     const endMs = rangMs === undefined ? clock.monotonicMs() : dialledMs + rangMs - (times.invite ?? rangMs);
+    const { invite = 0, ringing = Infinity, up = Infinity } = times;
+    const hasHungUp = legs.some(
+      (leg) => leg.isIncoming && leg.caller.endsWith(caller) && leg.endedBy === 'us',
+    );
+    const isDropped = endedBy === 'them' && !hasHungUp;
+    if (isSeamless) this.seamless.push({ status, silenceMs: Math.min(ringing, up) - invite, isDropped });
     await farm.command({ do: 'hangUp', call }).catch(() => undefined);
     return { dialledMs, endMs, status, hasRung: rung !== undefined, isExternal: rung?.agent === 'carrier' };
   }

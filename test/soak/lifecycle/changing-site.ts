@@ -63,6 +63,7 @@ export class ChangingSite {
   #installed = 1;
   #isDrInCharge = false;
   #hasPaused = false;
+  #isSeamless = false;
 
   constructor(parts: Parts, first: Machine) {
     this.#parts = parts;
@@ -82,6 +83,11 @@ export class ChangingSite {
   /** Whether any pause has really stopped a Raft stream. */
   get hasPaused(): boolean {
     return this.#hasPaused;
+  }
+
+  /** Whether a replacement or a removal is running that no power cut disturbs. It must not disturb any call. */
+  get isSeamless(): boolean {
+    return this.#isSeamless;
   }
 
   /** @throws If the operation cannot be started, fails or does not end. */
@@ -145,7 +151,11 @@ export class ChangingSite {
     );
     const words = await waitForOutput(founder.startJoin(container, token), /Verification words: (.*)\n/);
     const { startedWallMs, endedWallMs = 0 } = await this.#operate(step, () =>
-      this.#startMembership('POST /api/membership/invitations/:invitationId/admit', { words }, invitationId),
+      this.#startMembership(
+        'POST /api/membership/invitations/:invitationId/admit',
+        { words, mayInterrupt: step.change.kind === 'join' },
+        invitationId,
+      ),
     );
     if (step.fault?.kind !== 'powerCut') add('admitToService', (endedWallMs - startedWallMs) / 1000);
   }
@@ -158,11 +168,10 @@ export class ChangingSite {
   /** The calls never stop, and a destroyed machine may have had the vault or the end of a recording. */
   async #startMembership(
     route: 'POST /api/membership/removals' | 'POST /api/membership/invitations/:invitationId/admit',
-    fields: object,
+    body: object,
     parameter?: string,
   ): ReturnType<Start> {
     const { operator } = this.#parts;
-    const body = { ...fields, mayInterrupt: true };
     try {
       return await operator.call(this.panel, route, body, parameter);
     } catch (error) {
@@ -253,7 +262,9 @@ export class ChangingSite {
       return found.endedWallMs === undefined ? notYet(describeOperation(found)) : found;
     };
     const ended = this.#until('the operation has ended', findEnded, OPERATION_DEADLINE_MS);
+    this.#isSeamless = ['replace', 'remove'].includes(change.kind) && fault?.kind !== 'powerCut';
     const [operation] = await Promise.all([ended, fault && this.#inject(fault, ended)]);
+    this.#isSeamless = false;
     log(`  ${describeOperation(operation)}`);
     if (operation.state === 'passed') return operation;
     if (fault === undefined || !REPEATABLE.includes(change.kind))

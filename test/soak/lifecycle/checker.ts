@@ -44,6 +44,16 @@ export interface EmergencyCall {
   readonly isExternal: boolean;
 }
 
+/** A call that was dialled during a replacement or a removal, by a carrier that tries each address once. */
+export interface SeamlessCall {
+  /** The final SIP response, or 0. */
+  readonly status: number;
+  /** From dialling until the ringback or the answer. */
+  readonly silenceMs: number;
+  /** The site ended it before the phone or the caller did. */
+  readonly isDropped: boolean;
+}
+
 /**
  * In one Raft group, a leader that has been succeeded never commits again in its old term. Another machine's commit
  * between two commits of one term therefore belongs to a second store.
@@ -87,4 +97,13 @@ export function listLostEmergencies(calls: readonly EmergencyCall[]): readonly s
       ({ dialledMs, endMs, status }) =>
         `an emergency call rang nobody: status ${String(status)} after ${(endMs - dialledMs).toFixed(0)} ms`,
     );
+}
+
+/** @param silenceMsMax What the carrier may spend on addresses that belong to no running machine, and on the answer. */
+export function listDisturbedCalls(calls: readonly SeamlessCall[], silenceMsMax: number): readonly string[] {
+  return calls.flatMap(({ status, silenceMs, isDropped }) => {
+    if (status !== 200) return `a call was not answered: status ${String(status)}`;
+    if (isDropped) return 'a call was dropped';
+    return silenceMs > silenceMsMax ? `a caller heard no ringback for ${silenceMs.toFixed(0)} ms` : [];
+  });
 }

@@ -1,5 +1,6 @@
 /** Writes, calls and probes that continue through every change of the site, and the check of what they have seen. */
 import { randomUUID } from 'node:crypto';
+import { FAILOVER_MS } from '#ops/softphone/server-list.js';
 import type { BenchContext } from '#test/bench/frame.js';
 import { clock } from '#test/support/containers/container-site.js';
 import { SLOW } from '#test/support/containers/operator.js';
@@ -8,6 +9,7 @@ import { notYet, waitFor } from '#test/support/wait.js';
 import type { Callers } from './callers.js';
 import type { ChangingSite } from './changing-site.js';
 import {
+  listDisturbedCalls,
   listLostEmergencies,
   listLostRows,
   listSecondStores,
@@ -35,6 +37,8 @@ const PAUSE_MS = {
   session: 10_000,
 };
 const CATCH_UP_MS = 60_000;
+/** Two of the three addresses may belong to no running machine. */
+const SILENCE_MS_MAX = 2 * FAILOVER_MS + scaledMs(FAILOVER_MS);
 
 export class Traffic {
   readonly rows: AcknowledgedRow[] = [];
@@ -64,8 +68,10 @@ export class Traffic {
         onMachine((machine) => this.#probe(machine)),
       );
     }
-    void this.#repeat('emergency', async () => this.emergencies.push(await callers.callEmergency()));
-    void this.#repeat('reception', () => callers.callReception());
+    void this.#repeat('emergency', async () =>
+      this.emergencies.push(await callers.callEmergency(site.isSeamless)),
+    );
+    void this.#repeat('reception', () => callers.callReception(site.isSeamless));
     void this.#repeat('register', () => callers.register());
     void this.#repeat('session', async () => {
       for (const member of staff)
@@ -107,14 +113,15 @@ export class Traffic {
     }
   }
 
-  /** Reports the emergency calls since the last check, and returns their violations. */
+  /** Reports the calls since the last check, and returns their violations. */
   checkEmergencies(): readonly string[] {
     const calls = this.emergencies.slice(this.#checkedEmergencies);
     this.#checkedEmergencies = this.emergencies.length;
     const waitMs = Math.max(0, ...calls.map(({ dialledMs, endMs }) => endMs - dialledMs));
     const external = calls.filter(({ isExternal }) => isExternal).length;
-    const lost = listLostEmergencies(calls);
-    const text = `${String(calls.length)} emergency calls, ${String(external)} to the external number; longest wait ${waitMs.toFixed(0)} ms`;
+    const seamless = this.#parts.callers.seamless.splice(0);
+    const lost = [...listLostEmergencies(calls), ...listDisturbedCalls(seamless, SILENCE_MS_MAX)];
+    const text = `${String(calls.length)} emergency calls, ${String(external)} to the external number; longest wait ${waitMs.toFixed(0)} ms; ${String(seamless.length)} calls with one try`;
     for (const line of [text, ...lost]) this.#parts.log(`  ${line}`);
     this.#parts.add('emergencyWait', waitMs / 1000);
     this.#parts.add('emergencyExternal', external);

@@ -70,7 +70,7 @@ export class HeldCalls {
 
   /** Hangs up, and checks that each call has a CDR and a whole recording with a second copy. */
   async assertRecorded(): Promise<void> {
-    for (const recording of await this.#hangUp()) {
+    for (const recording of await this.#waitForRecordings()) {
       const { startedWallMs, endedWallMs, durationMs, call } = recording;
       const seen = JSON.stringify(recording);
       assert.ok(call !== null, seen);
@@ -79,10 +79,14 @@ export class HeldCalls {
     }
   }
 
-  /** Returns the recordings once each reaches the end of its call and has a second copy. */
-  async #hangUp(): Promise<readonly RecordingView[]> {
-    const endedWallMs = clock.wallMs();
+  async hangUp(): Promise<void> {
     for (const call of this.#callers) await this.#farm.command({ do: 'hangUp', call });
+  }
+
+  /** Hangs up, and returns the recordings once each reaches the end of its call and has a second copy. */
+  async #waitForRecordings(): Promise<readonly RecordingView[]> {
+    const endedWallMs = clock.wallMs();
+    await this.hangUp();
     const probe = async () => {
       const found = await this.#operator.call('POST /api/recordings/search', { limit: 100 });
       const whole = found.filter(

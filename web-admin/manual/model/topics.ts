@@ -159,7 +159,7 @@ const ALARMS: Readonly<Record<string, Guide>> = {
   ],
   dataKey: ['administrator/maintenance', 'site-data-key', '站点数据密钥'],
   'disk raid': ['administrator/hardware', 'disks-and-raid', '磁盘和-raid'],
-  'draining rebootRequired': ['administrator/nodes', 'restart-and-reboot', '重启服务与重启主机'],
+  'draining rebootRequired restartDue': ['administrator/nodes', 'restart-and-reboot', '重启服务与重启主机'],
   drill: ['administrator/drills', 'schedule-and-alarms', '演练计划与告警'],
   drOffline: ['administrator/failures', 'the-dr-site', '灾备站点'],
   drServing: ['administrator/disaster-recovery', 'fail-back', '回切'],

@@ -541,7 +541,9 @@ spec('an emergency that is rejected', (it) => {
     const clock = new FakeClock();
     const a = new FakeCallNode('a', clock);
     const { telephony } = parseExampleCalls(parseSite(exampleSite()));
-    const mark = new TestMarks(makeTestCallKey(telephony), clock, seededRng('mark')).create('+861065129120');
+    const mark = new TestMarks(() => makeTestCallKey(telephony), clock, seededRng('mark')).create(
+      '+861065129120',
+    );
     const headers = { From: `<sip:${PATIENT}@carrier>`, 'User-to-User': `00${mark};encoding=hex` };
     await rejectInEngine(a, clock, { uri: 'sip:01065129120@hospital', headers });
     assert.equal(followUp(a), { listed: 0, callbacks: [] });

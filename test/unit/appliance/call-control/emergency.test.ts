@@ -409,6 +409,18 @@ spec('the tie trunks', (it) => {
     assert.is(d.control.sip.answerNode('tie-0', '10.78.0.11'), undefined);
   });
 
+  it('forget the former secret at once', async () => {
+    const sites = new EmergencySites();
+    const { d } = sites.nodes;
+    await sites.logIn('d', '8001');
+    const ask = (user: string) => d.control.sip.answerNode(user, '10.78.0.11');
+    const former = tieUserOf(makeTieKey(d.telephony));
+    assert.ok(ask(former));
+    Object.assign(d.telephony, { sharedSecret: 'f'.repeat(64) });
+    assert.is(ask(former), undefined);
+    assert.ok(ask(tieUserOf(makeTieKey(d.telephony))));
+  });
+
   it("accept only a header that is unchanged and signed with the site's key", () => {
     const [key, otherKey] = [Buffer.alloc(32, 1), Buffer.alloc(32, 2)];
     const call = { nodeId: 'a', trunkId: 'main', number: PATIENT, isWithheld: false, dialled: EMERGENCY };

@@ -156,7 +156,7 @@ spec('files of a full node', (it) => {
   it('keep secrets and hashes in root-only files', () => {
     const files = renderNode(site, node('a'), calls);
     const secret = files.filter(({ isSecret }) => isSecret).map(({ path }) => path.split('/').at(-1));
-    const live = ['redis-own.conf', 'rtpengine.conf', 'node-live-state.password'];
+    const live = ['redis-own.conf', 'rtpengine.conf', 'node-live-state.password', 'node-link.key'];
     const ofPair = ['redis-partner.conf', 'sip-live-state.password', 'live-state-key.pem'];
     const ofCalls = [
       'telephony.json',

@@ -1,4 +1,5 @@
 import {
+  listDisturbedCalls,
   listLostEmergencies,
   listLostRows,
   listSecondStores,
@@ -56,6 +57,23 @@ spec('the checker of the lifecycle soak test', (it) => {
       listLostRows([row('1', sentMs)], [replica('d')], [LOSS]).length;
     assert.equal([3989, 3990, 5100, 5101].map(countAt), [1, 0, 0, 1]);
     assert.is(listLostRows([row('1', 4500)], [replica('a', '1'), replica('d')], [LOSS]).length, 1);
+  });
+
+  it('reports each call that a replacement has refused, lost, dropped or left without ringback', () => {
+    const good = { status: 200, silenceMs: 4500, isDropped: false };
+    const changes = [{}, { status: 503 }, { status: 0 }, { isDropped: true }, { silenceMs: 4501 }];
+    assert.equal(
+      listDisturbedCalls(
+        changes.map((change) => ({ ...good, ...change })),
+        4500,
+      ),
+      [
+        'a call was not answered: status 503',
+        'a call was not answered: status 0',
+        'a call was dropped',
+        'a caller heard no ringback for 4501 ms',
+      ],
+    );
   });
 
   it('reports an emergency call that rang nobody, even if the next one rings', () => {

@@ -418,6 +418,16 @@ spec('site snapshot', (it) => {
     assert.equal(codes(siteSnapshot(all)), ['testsOverdue']);
   });
 
+  it('does not miss a partner that the site config no longer has', () => {
+    const lost = {
+      partner: { isLinked: false, sinceWallMs: 1 },
+      replicas: { isHeld: false, sinceWallMs: 1 },
+    };
+    const alone = snapshot('d', { control: control({ status: { ...control().status, ...lost } }) });
+    const node = siteSnapshot([...ALL.slice(0, 2), alone]).nodes.at(-1);
+    assert.equal([node?.aloneSinceWallMs, node?.unheldSinceWallMs], [null, null]);
+  });
+
   it('distinguishes an unreachable panel from a failed node', () => {
     const others = ALL.slice(1);
     const status = { ...control().status, partner: { isLinked: true, sinceWallMs: NOW } };

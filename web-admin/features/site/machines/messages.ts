@@ -150,6 +150,14 @@ export const messages = {
     en: 'Find out who or what changed the rules, such as another firewall tool. This alarm clears after an hour.',
     zh: '请查明修改规则的人员或程序（例如其他防火墙工具）。本告警一小时后自动清除。',
   },
+  'alarm.restartDue': {
+    en: 'Node {node} must be restarted to finish the removal of a machine',
+    zh: '节点 {node} 需要重启，以完成主机的移除',
+  },
+  'alarm.restartDue.next': {
+    en: 'The removed machine is shut out, and calls continue. Once the removal has ended, choose Restart all services on the node’s page. A node without a partner takes no calls during the restart, so choose a quiet time, and have the carrier forward the emergency number.',
+    zh: '被移除的主机已无法接入，通话不受影响。移除操作结束后，请在该节点的页面选择“重启全部服务”。没有对端的节点在重启期间无法接听来电，请选择话务空闲时段，并请运营商转接急救号码。',
+  },
   'alarm.serviceFrozen': {
     en: '{service} on node {node} was frozen and has been restarted',
     zh: '节点 {node} 的 {service} 曾卡死，已自动重启',

@@ -44,7 +44,7 @@ class Admission {
   }
 
   steps(): readonly Step[] {
-    const { joinHosts = '', joinRole, mayInterrupt } = this.#params;
+    const { joinHosts = '', joinKind, joinRole, mayInterrupt } = this.#params;
     const hosts = joinHosts.split(' ');
     const node = this.#node;
     const step = (id: string, run: Step['run']): Step => ({ id, deadlineMs: DEADLINE_MS, run });
@@ -66,11 +66,11 @@ class Admission {
       step('checkAdmission', async () => {
         const findings = await this.#host('checkAdmission', { invitationId: this.#invitationId });
         // A site that shrank while the DR site served has left that phase in the lease, which a second DR node would obey.
-        if (this.#params['joinKind'] === 'dr')
-          await this.#site.store.write([["UPDATE site_lease SET phase = 'waiting'"]]);
+        if (joinKind === 'dr') await this.#site.store.write([["UPDATE site_lease SET phase = 'waiting'"]]);
         return findings;
       }),
-      ...(mayInterrupt === 'true' ? [] : [waitForIdleStep(this.#site)]),
+      // A replacement restarts no service that carries calls (docs/adr/0166).
+      ...(mayInterrupt === 'true' || joinKind === 'replacement' ? [] : [waitForIdleStep(this.#site)]),
       ...hosts.map((hostId): Step => ({
         ...step(`configureHost:${hostId}`, (context) => this.#configure(hostId, hosts, context)),
         isPointOfNoReturn: true,
@@ -87,7 +87,7 @@ class Admission {
     await retryFor(this.#site.clock, ABSENCE_MS, signal, () =>
       this.#host('admit', { invitationId: this.#invitationId, words }),
     );
-    // Hosts with the old and the new secrets cannot work together, so all change at once. This node goes last,
+    // Stores with the old and the new secrets cannot work together, so all change at once. This node goes last,
     // because the others fetch from it.
     if (joinKind === 'replacement' && hostId === hosts[0])
       await Promise.allSettled(hosts.slice(1).map((other) => this.#host('syncHost', { hostId: other })));

@@ -60,8 +60,12 @@ export const messages = {
   'membership.withdraw': { en: 'Withdraw', zh: '撤销' },
   'membership.admitTitle': { en: 'Admit {node}', zh: '准入 {node}' },
   'membership.admitHint': {
-    en: "Continue only if the machine's wizard or console shows the same words. The site's services restart, so new calls may fail for some seconds, and a vault without a stored PIN is locked.",
-    zh: '请确认新主机的安装向导或控制台显示的校验词与此相同。站点各服务将重启，数秒内新呼叫可能失败；未保存 PIN 的密钥库将被锁定。',
+    en: "Continue only if the machine's wizard or console shows the same words.",
+    zh: '请确认新主机的安装向导或控制台显示的校验词与此相同。',
+  },
+  'membership.admitEffects': {
+    en: "The site's services restart, so new calls may fail for some seconds, and a vault without a stored PIN is locked.",
+    zh: '站点各服务将重启，数秒内新呼叫可能失败；未保存 PIN 的密钥库将被锁定。',
   },
   'membership.mayInterrupt': {
     en: 'Do not wait until there are no calls; calls in progress may be dropped',
@@ -87,8 +91,12 @@ export const messages = {
     zh: '如该主机仍可运行，请先对其暂停接入，并在其控制台上重置；重置会检查其录音和密钥是否另有副本。如已故障，请确认其已关机。',
   },
   'membership.removeEffects': {
-    en: "Its service address stops answering, so move the phones and carriers that use it. A key vault on it moves to another node of its location, where two custodians must restore the keys. The site's services restart: new calls may fail for some seconds, and a vault without a stored PIN is locked.",
-    zh: '其虚拟IP将不再响应，请调整使用该地址的话机和运营商。其上的密钥库将迁至同一站点的其他节点，须由两名保管人恢复密钥。站点各服务将重启，数秒内新呼叫可能失败；未保存 PIN 的密钥库将被锁定。',
+    en: 'Its service address stops answering, so move the phones and carriers that use it. A key vault on it moves to another node of its location, where two custodians must restore the keys. Calls continue, because the nodes restart one at a time. A node without a partner raises an alarm instead, and you restart it later. A vault without a stored PIN is locked.',
+    zh: '其虚拟IP将不再响应，请调整使用该地址的话机和运营商。其上的密钥库将迁至同一站点的其他节点，须由两名保管人恢复密钥。各节点逐个重启，通话不受影响；没有对端的节点不自动重启，而是发出告警，由您稍后重启。未保存 PIN 的密钥库将被锁定。',
+  },
+  'membership.restartsLoneNode': {
+    en: 'Also restart a node without a partner now; it refuses new calls until its calls have ended and it is back',
+    zh: '同时立即重启没有对端的节点（在现有通话结束且重启完成之前，该节点拒接新来电）',
   },
   'membership.keepsServiceAddress': {
     en: 'Keep its service address: {node} continues on it, and gives up its own instead',
@@ -174,6 +182,11 @@ export const messages = {
     en: 'Revoke {node}, and take it out of the store',
     zh: '吊销 {node} 并将其移出数据库集群',
   },
+  'operationStep.checkRestartInTurn': { en: 'Check that {node} can restart', zh: '检查 {node} 能否重启' },
+  'operationStep.drainNodeInTurn': { en: 'Move the calls off {node}', zh: '迁出 {node} 上的通话' },
+  'operationStep.restartNodeInTurn': { en: 'Restart the services of {node}', zh: '重启 {node} 的服务' },
+  'operationStep.resumeNodeInTurn': { en: 'Return {node} to service', zh: '恢复 {node} 的服务' },
+  'auditDetail.restartedNodes': { en: 'Nodes to restart: {value}', zh: '待重启的节点：{value}' },
   'operationKind.admit': { en: 'Admission of {node}', zh: '准入 {node}' },
   'operationStep.checkAdmission': {
     en: 'Check the versions and the other machines',

@@ -1,35 +1,58 @@
 /**
  * The plan that removes a machine. It needs no quorum, because the machine may be half of a pair. This node's panel
- * restarts on the way and resumes it.
+ * restarts on the way and resumes it. All hosts shut the machine out at once, and the services that carry calls restart
+ * afterwards, on one node at a time (docs/adr/0166).
  */
 import type { Params, Plan, Step } from '#ops/runner/plan.js';
-import { retryFor } from '../drills/drill-site.js';
+import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
+import { findFaults, retryFor } from '../drills/drill-site.js';
 import { checkStore } from '../drills/health-check.js';
+import { findRestartRisks, SHARED_FAULTS, type RestartRisk } from '../machines/node-drain.js';
+import { restartInTurn } from '../machines/restart-plan.js';
 import {
   ABSENCE_MS,
   DEADLINE_MS,
   PATIENCE_MS,
   settleStoreStep,
-  waitForIdleStep,
   waitForSync,
   type ChangeServices,
 } from './site-change.js';
 
+/** No call waits for the store, and two voters cannot restart without a pause. */
+function acceptedRisks(mayInterrupt: boolean): readonly RestartRisk[] {
+  return mayInterrupt ? ['quorumLost', 'noPartner'] : ['quorumLost'];
+}
+
+/** Returns the nodes that can restart after a removal. Each of the others raises an alarm that asks for its restart. Pure. */
+export function listRestartable(
+  snapshot: SiteSnapshot,
+  removedId: string,
+  mayInterrupt: boolean,
+): readonly string[] {
+  const nodes = snapshot.nodes.filter(({ nodeId }) => nodeId !== removedId);
+  const accepted = acceptedRisks(mayInterrupt);
+  return nodes
+    .filter(
+      (node) => node.role === 'full' && findFaults(node).every((fault) => SHARED_FAULTS.includes(fault)),
+    )
+    .map(({ nodeId }) => nodeId)
+    .filter((id) => findRestartRisks({ ...snapshot, nodes }, id).every((risk) => accepted.includes(risk)));
+}
+
 function listSteps(services: ChangeServices, params: Params): readonly Step[] {
   const { site, host } = services;
-  const { node: hostId = '', joinHosts = '', mayInterrupt } = params;
+  const { node: hostId = '', joinHosts = '', restartedNodes, mayInterrupt } = params;
   const keepsServiceAddress = params['keepsServiceAddress'] === 'true';
   const hosts = joinHosts.split(' ');
   const [own = '', ...others] = hosts;
   const step = (id: string, run: Step['run']): Step => ({ id, deadlineMs: DEADLINE_MS, run });
   const revoke = step(`revokeHost:${hostId}`, async ({ signal }) => {
     await retryFor(site.clock, ABSENCE_MS, signal, () => host('removeHost', { hostId, keepsServiceAddress }));
-    // Hosts with the old and the new secrets cannot work together, so all change at once.
+    // Stores with the old and the new secrets cannot work together, so all change at once.
     await Promise.allSettled(others.map((other) => host('syncHost', { hostId: other })));
     return {};
   });
   return [
-    ...(mayInterrupt === 'true' ? [] : [waitForIdleStep(site)]),
     { ...revoke, isPointOfNoReturn: true },
     ...hosts.map((id) =>
       step(`configureHost:${id}`, async ({ signal }) => {
@@ -45,6 +68,7 @@ function listSteps(services: ChangeServices, params: Params): readonly Step[] {
       await site.store.within(PATIENCE_MS).write([['DELETE FROM recording_copies WHERE holder = ?', hostId]]);
       return {};
     }),
+    ...restartInTurn(site, restartedNodes?.split(' ') ?? [], acceptedRisks(mayInterrupt === 'true')),
   ];
 }
 

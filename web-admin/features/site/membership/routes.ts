@@ -23,7 +23,7 @@ import { admitPlan } from './admit-plan.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
 import { checkCopies, collectionsOf, findOnlyCopies, findUncopiedFiles } from './only-copies.js';
-import { removePlan } from './remove-plan.js';
+import { listRestartable, removePlan } from './remove-plan.js';
 import { MembershipView, OnlyCopy } from './schemas.js';
 import { assertMayChangeHere } from './site-change.js';
 import { listVaultSteps, offerToEmptyVaults } from './vault-recovery.js';
@@ -229,12 +229,14 @@ export const routes = {
       const { hosts } = await host('membership');
       await parts.commands.ask('node', 'checkStoreLoss', { hostId });
       const others = hosts.map(({ id }) => id).filter((id) => id !== settings.node && id !== hostId);
+      const restarted = listRestartable(parts.live.siteSnapshot(), hostId, mayInterrupt === true);
       const { operationId } = await operations.start({
         kind: REMOVAL_KIND,
         params: {
           node: hostId,
           joinHosts: [settings.node, ...others].join(' '),
           mayInterrupt: String(mayInterrupt === true),
+          ...(restarted.length > 0 && { restartedNodes: restarted.join(' ') }),
           keepsServiceAddress: String(keepsServiceAddress === true),
           ...loss,
         },

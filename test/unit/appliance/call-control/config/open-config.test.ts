@@ -440,3 +440,17 @@ spec('following the store', (it) => {
     await pollAll(runtimeConfig);
   });
 });
+
+spec('a new shared secret', (it) => {
+  it('is in use at once, and outlasts a change of the configuration', async (t) => {
+    const versions = new FakeConfigVersions();
+    const runtimeConfig = await openAt(makeFolder(t), versions);
+    const { telephony } = runtimeConfig;
+    await pollAll(runtimeConfig);
+    runtimeConfig.useSharedSecret('f'.repeat(64));
+    assert.is(telephony.sharedSecret, 'f'.repeat(64));
+    await replaceDepartment(versions);
+    await pollAll(runtimeConfig);
+    assert.equal([describeActiveConfig(runtimeConfig), telephony.sharedSecret], [CHANGED, 'f'.repeat(64)]);
+  });
+});

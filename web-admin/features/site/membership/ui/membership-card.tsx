@@ -116,7 +116,12 @@ function Invitation(props: {
           {kind === 'replacement' && state === 'waiting' ? (
             <OnlyCopiesField hostId={host.id} change="replacement" />
           ) : null}
-          <CheckboxField name="mayInterrupt" label={t('membership.mayInterrupt')} />
+          {kind === 'replacement' ? null : (
+            <>
+              <p>{t('membership.admitEffects')}</p>
+              <CheckboxField name="mayInterrupt" label={t('membership.mayInterrupt')} />
+            </>
+          )}
         </FormFrame>
       ) : null}
     </div>

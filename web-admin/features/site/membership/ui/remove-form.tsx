@@ -48,7 +48,7 @@ export function RemoveForm(props: {
           preserve={false}
         />
       )}
-      <CheckboxField name="mayInterrupt" label={t('membership.mayInterrupt')} />
+      <CheckboxField name="mayInterrupt" label={t('membership.restartsLoneNode')} />
     </FormFrame>
   );
 }
