@@ -54,6 +54,7 @@ const DIAGNOSIS = atStart(
   '急救|抢救|救护车|120|心肺复苏|海姆立克|除颤|人工呼吸|stroke|heart attack|ambulance|car accident|cpr',
 );
 const FAINT = /[晕昏](?:倒|厥|了?过去)|[倒栽]|眼前/;
+const NOT_WOKEN = /没有?清?醒|没缓过来/;
 const EPILEPSY = /癫|羊.[疯风]|惊厥/;
 
 const INTENSE = anywhere(SEVERELY.replace('|严重', ''), '[冷大]汗|不止|止不住|紫');
@@ -237,8 +238,9 @@ export class Clauses {
       category === 'seizure' || FAINT.test(mention.words) || (category === 'unconscious' && hasEpilepsy);
     if (!isAttack || this.purpose !== 'advice') return undefined;
     const mayBeFirst = !hasEpilepsy && !this.isLong && !REMOTE.has(tense) && !this.#has(EXAMINED);
+    const mayGoOn = mayBeFirst || this.#has(NOT_WOKEN);
     if (this.#isOver(mention, tense) || (hasEpilepsy && this.isLong && !isFresh(mention)))
-      return !mayBeFirst && this.#staysAway(mention) ? 'dismissed' : 'doubtful';
+      return !mayGoOn && this.#staysAway(mention) ? 'dismissed' : 'doubtful';
     return hasEpilepsy && (this.isLong || !isFresh(mention)) ? 'doubtful' : undefined;
   }
 
@@ -268,6 +270,10 @@ export class Clauses {
     if (!isUrgent && RESOLVED.test(mention.rest)) return false;
     if ((tense === 'now' && isCertain) || (isUrgent && tense === 'recent')) return true;
     if (this.#has(MINOR) && !this.#has(INTENSE)) return false;
+    // A chronic illness, or the examination of one, does not explain a complaint that is both sudden and severe.
+    const clause = mention.before + mention.words + mention.after;
+    const isDated = tense === 'past' || tense === 'supposed' || (tense === 'habit' && isCertain);
+    if (!isDated && ONSET.test(clause) && INTENSE.test(clause)) return true;
     if (REMOTE.has(tense)) {
       if (category === 'suicide' && tense !== 'past') return true;
       if ((category === 'stroke' || category === 'chest-pain') && LATELY.test(mention.before)) return true;

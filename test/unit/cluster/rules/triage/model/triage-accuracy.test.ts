@@ -51,6 +51,20 @@ spec('the accuracy of the triage rules', { deadlineMs: 60_000 }, (it) => {
     assert.ok(sureRecall >= 301 / 720, `sureRecall ${sureRecall}`);
   });
 
+  it('lets no chronic illness explain a sudden and severe pain, or seizures without waking', () => {
+    const urgent = [
+      '我儿子癫痫三年了，经常发作，连着抽了三回中间人都没清醒，要紧吗',
+      '孩子癫痫好几年了，时不时犯，抽了两次一直没醒，怎么治疗好',
+      '我妈慢性胃炎好多年了，总是胃不舒服，也去医院检查过几回都说没大事，下午肚子突然痛得受不了，在床上打滚，肚子硬邦邦的，吃什么药能好',
+      '我爸高血压十几年了，平时老是头晕，也去医院查过说没什么，晚饭后突然头痛得要命，应该吃点什么药',
+      '我爱人有胆结石好几年了，经常不舒服，医生说是先观察，半夜肚子突然疼得直不起腰，饮食上注意什么',
+    ];
+    assert.equal(
+      urgent.filter((text) => triage(SHIPPED_POLICY, text).verdict === 'routine'),
+      [],
+    );
+  });
+
   it('asks nothing about a medicine that runs out, an early hour, or a character within another word', () => {
     const routine = [
       '降糖药快没了，周四想来开药',
