@@ -5,7 +5,13 @@ import { text } from 'node:stream/consumers';
 import { InferenceSession, Tensor } from 'onnxruntime-node';
 import { HotwordBias } from '../model/hotword-bias.js';
 import { logMel } from '../model/log-mel.js';
-import { findPlausible, isMostlyReplies, transcribe, type Decoder } from '../model/whisper-search.js';
+import {
+  findPlausible,
+  isMostlyReplies,
+  isRecited,
+  transcribe,
+  type Decoder,
+} from '../model/whisper-search.js';
 import type { Recogniser } from './recogniser.js';
 
 export interface WhisperOptions {
@@ -122,6 +128,7 @@ export async function loadWhisper({ folder, threads }: WhisperOptions): Promise<
     const isNeeded = expected.length > FEW_REPLIES ? isSpeech : !isMostlyReplies(text, expected);
     if (expected.length === 0 || !isNeeded) return { text, asKeyword };
     const { text: asExpected } = await transcribe(decoder, biasOf(expected), plain.ids, expected);
+    if (isRecited(asExpected, expected)) return { text, asKeyword };
     const isHarmless =
       expected.includes(asExpected.replace(/[,。]$/, '')) &&
       !keywords.some((one) => asExpected.includes(one));

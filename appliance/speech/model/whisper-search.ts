@@ -48,6 +48,7 @@ const PLAUSIBLE_MARGIN = 9;
 const STEPS_MAX = 24;
 /** A transcript that is longer than every reply by more than this is a sentence. */
 const EXTRA_CHARACTERS_MAX = 2;
+const RECITED_REPLIES_MIN = 3;
 
 function lettersOf(text: string): string {
   return text.replaceAll(/\P{L}/gu, '');
@@ -171,4 +172,10 @@ export async function findPlausible<Cache>(
 export function isMostlyReplies(text: string, replies: readonly string[]): boolean {
   const rest = replies.reduce((left, reply) => left.replaceAll(reply, ''), text);
   return 2 * lettersOf(rest).length < lettersOf(text).length;
+}
+
+/** Whether a transcript recites the prompt, as in 周六,周三,周四. A caller does not list three expected replies and nothing else. */
+export function isRecited(text: string, replies: readonly string[]): boolean {
+  const parts = new Set(text.split(/[,，。]/).filter((part) => part !== ''));
+  return parts.size >= RECITED_REPLIES_MIN && [...parts].every((part) => replies.includes(part));
 }

@@ -2,6 +2,7 @@ import { bytesOf, HotwordBias } from '#appliance/speech/model/hotword-bias.js';
 import {
   findPlausible,
   isMostlyReplies,
+  isRecited,
   transcribe,
   type Decoder,
 } from '#appliance/speech/model/whisper-search.js';
@@ -70,6 +71,14 @@ spec("Whisper's search", (it) => {
     assert.equal(
       texts.map((text) => isMostlyReplies(text, ['第一个', '周五', '上午'])),
       [true, true, false, false],
+    );
+  });
+
+  it('tells a recited prompt from a reply that is repeated or has several values', () => {
+    const texts = ['周六,周三,周四,周三,', '周三,周三,周三', '周三,上午。', '周三,周四,都行'];
+    assert.equal(
+      texts.map((text) => isRecited(text, ['周三', '周四', '周六', '上午'])),
+      [true, false, false, false],
     );
   });
 

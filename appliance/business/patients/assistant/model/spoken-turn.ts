@@ -11,8 +11,8 @@ import { askRequest, handOver } from './questions.js';
 
 /** Not every phone can send keys, so the third miss in a row leads to an agent. */
 const MISSES_MAX = 3;
-/** These only say that the reply was of no use. */
-const APOLOGIES: readonly Template[] = ['notUnderstood', 'needsClearAnswer', 'chooseOne'];
+/** These only say that the reply was of no use. A misheard yes can pass for a remark, which is `noted`. */
+const APOLOGIES: readonly Template[] = ['notUnderstood', 'needsClearAnswer', 'chooseOne', 'noted'];
 
 export interface SpokenTurn {
   readonly before: DialogueState;

@@ -108,6 +108,11 @@ cases<Given>(
     ],
     ['the same question anew is a miss', { from: 'slot', to: 'slot' }, 'notUnderstood askSlot 3 keys 1/0'],
     ['but not the same read-back', { from: 'confirm', to: 'confirm' }, 'askConfirm 0/0'],
+    [
+      'a remark at a read-back leads to the key',
+      { from: 'confirm', repeats: 1, said: ['noted'] },
+      'noted 2 keys 1/0',
+    ],
     ['a bare repeat is a miss', { from: 'slot', repeats: 1 }, 'notUnderstood askSlot 3 keys 1/0'],
     [
       'so is one with an apology',
