@@ -101,6 +101,25 @@ spec('booking by phone', { deadlineMs: 60_000 }, (it, before) => {
         assert.ok(caller.node.played.includes('assistant-booked-1'), caller.node.played.join());
       });
 
+  it('books once by key after a misheard yes, with a takeover before and after the miss', async (t) => {
+    const { a, b, his, caller, answer } = await openSite(t, true);
+    for (let count = 0; caller.position?.assistant?.reply?.next.kind !== 'confirm'; count += 1) {
+      assert.ok(count < ANSWERS_MAX);
+      await answer();
+      await caller.listen();
+    }
+    for (const node of [b, a]) {
+      await caller.takeOver(businessOf(node));
+      assert.ok(caller.node.played.includes('assistant-readBackBook-1'), 'a new node reads everything back');
+      await caller.say({ text: '科医', asKeyword: '可以' });
+      await caller.listen();
+      assert.equal([his.count('book'), caller.node.played.includes('ivrUseKeys')], [0, true]);
+    }
+    await caller.press('2');
+    await caller.listen();
+    assert.equal([his.count('book'), caller.queued], [1, '']);
+  });
+
   for (const [mode, prompt, title] of [
     ['up', 'assistant-booked-1', 'tells the outcome'],
     ['down', 'assistant-notConfirmed-1', 'connects an agent'],
