@@ -1,4 +1,4 @@
-/** The real release 1.3 upgrades a pair of Debian containers to this checkout, during calls and other work. */
+/** The real release 1.3 upgrades a pair and a DR node in Debian containers to this checkout, during calls and other work. */
 import { clock } from '#test/support/containers/container-site.js';
 import type { Container } from '#test/support/containers/container.js';
 import { HeldCalls } from '#test/support/containers/held-calls.js';
@@ -13,7 +13,7 @@ const PAUSE_MS = 2000;
 const ADDRESSES = ['10.77.0.1', '10.77.0.2'];
 const SERVICE_ADDRESSES = ['10.77.0.11', '10.77.0.12'];
 
-spec('an upgrade from 1.3', { deadlineMs: 480_000 }, (it, before) => {
+spec('an upgrade from 1.3', { deadlineMs: 720_000 }, (it, before) => {
   let site: Release13Site;
   let calls: HeldCalls;
   let records: WrittenRecords;
@@ -28,7 +28,7 @@ spec('an upgrade from 1.3', { deadlineMs: 480_000 }, (it, before) => {
 
   async function writeOnBothNodes(): Promise<void> {
     const isFirstNew = !(await isOld(site.a));
-    // A write fails while either node restarts, because the store of a pair needs both.
+    // A write fails while its own node restarts.
     const [, second] = await Promise.allSettled(panels.map((writers) => records.write(writers)));
     if (isFirstNew && second?.status === 'fulfilled' && (await isOld(site.b))) roundsBetweenReleases += 1;
   }
@@ -41,7 +41,7 @@ spec('an upgrade from 1.3', { deadlineMs: 480_000 }, (it, before) => {
   }
 
   before({ deadlineMs: 1_200_000 }, async (t) => {
-    site = await startRelease13Site(t, HELD_CALLS + 4);
+    site = await startRelease13Site(t, HELD_CALLS + 4, { hasDrNode: true });
     const { farm, operator, phones, sessionOf } = site;
     panels = await Promise.all(
       ADDRESSES.map(async (address) => ({
@@ -94,7 +94,7 @@ spec('an upgrade from 1.3', { deadlineMs: 480_000 }, (it, before) => {
   });
 
   it('keeps the package for a spare', async () => {
-    for (const machine of [site.a, site.b])
+    for (const machine of site.machines)
       assert.is(await machine.run(`cmp /opt/wardline/package.deb ${site.current.path}`), '');
   });
 

@@ -1,8 +1,8 @@
-/** A pair that release 1.3 has installed, with accounts made through its API, and what must hold after an upgrade. */
+/** A pair, with or without a DR node, that release 1.3 has installed, with accounts made through its API, and what must hold after an upgrade. */
 import { totpCode, totpStepOf } from '../panel/totp-code.js';
 import { assert, type TestContext } from '../spec.js';
 import { clock, ContainerSite, type BuiltPackage } from './container-site.js';
-import { ANSWERS, Operator, PARTNER } from './operator.js';
+import { ANSWERS, DR_NODE, Operator, PARTNER } from './operator.js';
 import { startSmsTraffic } from './sms-traffic.js';
 import { addAgents, callReception, startCarrier } from './telephones.js';
 
@@ -56,17 +56,19 @@ async function addPeople(site: ContainerSite, printed: string): Promise<readonly
   return people;
 }
 
-export async function startRelease13Site(t: TestContext, agents: number) {
+export async function startRelease13Site(t: TestContext, agents: number, { hasDrNode = false } = {}) {
   const site = await ContainerSite.start();
   t.defer(() => site.stop());
   const old = await site.buildPackage('1.3');
   const farm = await startCarrier(site);
   t.defer(() => farm.stop());
-  const [a, b, current] = await Promise.all([
+  const [a, b, current, d] = await Promise.all([
     site.addMachine('a', '10.77.0.1', old),
     site.addMachine('b', '10.77.0.2', old),
     site.buildPackage(),
+    hasDrNode ? site.addMachine('d', '10.78.0.1', old) : undefined,
   ]);
+  const machines = d === undefined ? [a, b] : [a, b, d];
   const printed = await a.run('wardline init --answers -', JSON.stringify(ANSWERS));
   await a.run(INSTALL_HOSPITAL_CERTIFICATE);
   const people = await addPeople(site, printed);
@@ -79,6 +81,7 @@ export async function startRelease13Site(t: TestContext, agents: number) {
   // On a pair, the login could reach the partner before the new agent does.
   const phones = await addAgents(farm, operator, agents);
   await operator.join(b, PARTNER);
+  if (d !== undefined) await operator.join(d, DR_NODE);
   const assertSmsFlow = await startSmsTraffic(t, site, {
     operator,
     colleague,
@@ -89,13 +92,14 @@ export async function startRelease13Site(t: TestContext, agents: number) {
 
   const startUpgrade = async (): Promise<string> => {
     // This saves the minutes of the upload, which package-upgrade tests. Each machine still verifies the package.
-    for (const machine of [a, b]) await machine.run(`cp ${current.path} /var/lib/wardline/host/package.deb`);
+    for (const machine of machines)
+      await machine.run(`cp ${current.path} /var/lib/wardline/host/package.deb`);
     return operator.startUpgrade(current, colleague);
   };
 
   /** Every account logs in with its roles, two of them approve a request, and an agent answers a call. */
   const assertInService = async ({ version }: BuiltPackage): Promise<void> => {
-    for (const machine of [a, b])
+    for (const machine of machines)
       assert.is(await machine.run('readlink /opt/wardline'), `/opt/wardline-releases/${version}\n`);
     for (const { name, password, totpKey, roles, session } of people) {
       await session.call('POST /api/session', { name, password });
@@ -125,13 +129,14 @@ export async function startRelease13Site(t: TestContext, agents: number) {
     const { nodes } = await operator.call('GET /api/seals');
     assert.equal(
       nodes.map(({ findings }) => findings),
-      [[], []],
+      machines.map(() => []),
     );
   };
 
   return {
     a,
     b,
+    machines,
     farm,
     phones,
     sessionOf,
