@@ -7,6 +7,7 @@ import { sendApproved } from '#test/support/site/operations.js';
 import { story } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';
 import { eventually, notYet } from '#test/support/wait.js';
+import { mayKeepOneRegistration } from '#web-admin/features/telephony/trunks/model/shared-account.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 
 story('an operator connects an IMS account, and the line test names each of five faults', async (site) => {
@@ -58,6 +59,12 @@ story('an operator connects an IMS account, and the line test names each of five
       steps.map(({ state }) => state),
       Array<string>(7).fill('passed'),
     );
+    // The lab's carrier keeps both registrations, but shows each node only its own.
+    await eventually("the panel knows what the carrier's responses list", async () => {
+      const { trunks } = await operator.get<ApiResponse<'GET /api/live'>>('live');
+      const statuses = trunks.filter(({ trunkId }) => trunkId === 'ims');
+      return mayKeepOneRegistration(statuses) === site.nodes.length > 1 || notYet(statuses);
+    });
     await operator.post('trunks/ims/line-test', { number: '13900000042' }).then(
       () => assert.ok(false, 'the test called an outside number'),
       (error: unknown) => assert.match(String(error), /answered 400.*"number"/s),
