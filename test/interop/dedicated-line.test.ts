@@ -2,18 +2,24 @@
  * Kamailio as a strict IMS carrier on its own subnet, with no route to the LAN. The cases share one site and run in order.
  * The calls of the first ones stay connected through every failure.
  */
-import { LAB_LINE, LINE_CARRIER } from '#ops/tooling/lab/box-plan.js';
+import { BRIDGE, LAB_LINE, LINE_CARRIER } from '#ops/tooling/lab/box-plan.js';
 import { inNamespace, run } from '#ops/tooling/lab/shell.js';
 import { CARRIER_HZ, type Party } from '#test/support/box/call-lab.js';
-import { LINE_ADDRESS, LineSite, type Call } from '#test/support/box/line-site.js';
-import { clock, partnerOf, RELAXED_TIMERS, SITE_NODES } from '#test/support/box/test-box.js';
+import { LINE_ADDRESS, LineSite, MAIN_NUMBER, type Call } from '#test/support/box/line-site.js';
+import { clock, DR_ADDRESSES, partnerOf, RELAXED_TIMERS, SITE_NODES } from '#test/support/box/test-box.js';
 import { StrictCarrier, strictTrunk } from '#test/support/interop/strict-carrier.js';
+import { operateDrSite } from '#test/support/site/operations.js';
+import { PanelSession } from '#test/support/site/panel-session.js';
 import { assert, spec } from '#test/support/spec.js';
-import { waitFor } from '#test/support/wait.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const PATIENTS_PORT = 5080;
 const EMERGENCY_NUMBER = '+861065129120';
 const GATEWAY_HZ = 850;
+/** The carrier's other server, at the end of the DR site's own cable. */
+const DR_LINE = { carrier: '10.79.6.1', own: '10.79.6.2' };
+const DR_ACCOUNT = { username: '861065129001', password: 'of the DR line', expiresSeconds: 120 };
+const SLOW = { deadlineMs: 40_000, intervalMs: 300 };
 
 let site: LineSite;
 let carrier: StrictCarrier;
@@ -73,6 +79,11 @@ async function callThroughGateway(): Promise<Call> {
   ];
   await site.lab.waitForTwoWayAudio(...call);
   return call;
+}
+
+async function operate(action: 'promote' | 'failback'): Promise<void> {
+  const logIn = (role: 'operations' | 'dutyManager') => PanelSession.logIn(site.box, DR_ADDRESSES.d, role);
+  await operateDrSite(await logIn('operations'), await logIn('dutyManager'), action);
 }
 
 spec('a strict carrier on a dedicated line', { deadlineMs: 90_000 }, (it, before) => {
@@ -232,5 +243,90 @@ spec('a strict carrier on a dedicated line', { deadlineMs: 90_000 }, (it, before
       await site.lab.waitForTwoWayAudio(phone, rescue);
       await site.hangUp(rescue, phone);
     });
+  });
+
+  it(
+    "is promoted with the DR site's own line, and takes calls on it and on the backup trunk",
+    { deadlineMs: 180_000 },
+    async () => {
+      const { box, lab, patients } = site;
+      await run(
+        inNamespace(site.namespace, ['ip', 'address', 'add', `${DR_LINE.carrier}/29`, 'dev', BRIDGE]),
+        { clock },
+      );
+      const [server, policy] = [
+        { address: DR_LINE.own, port: 5060 },
+        { kind: 'answer', afterMs: 0 },
+      ] as const;
+      await patients.open({
+        agent: 'dr',
+        address: DR_LINE.carrier,
+        port: 5060,
+        hz: CARRIER_HZ,
+        subscriber: DR_ACCOUNT,
+        server,
+        policy,
+      });
+      await site.saveTrunk({
+        id: 'dr',
+        kind: 'registering',
+        host: DR_LINE.carrier,
+        allowedSources: [DR_LINE.carrier],
+        user: DR_ACCOUNT.username,
+        password: DR_ACCOUNT.password,
+        callerId: '+861065129000',
+        callsMax: 30,
+        drWay: 'registers',
+        line: { port: LAB_LINE.port, address: `${DR_LINE.own}/29`, location: 'dr' },
+      });
+      await lab.trunk.command({ do: 'close', agent: 'gateway' });
+      await openGateway(DR_ADDRESSES.d);
+      const extension = await site.staff('a', { fallbacks: [{ address: DR_ADDRESSES.d, port: 5060 }] });
+      await waitFor(
+        'the DR node has the login',
+        async () => {
+          const rows = await lab.query(
+            `SELECT 1 FROM seat_logins WHERE seat_id = 'seat-${extension}'`,
+            'd' as 'a',
+          );
+          return rows.length > 0 || notYet(rows);
+        },
+        SLOW,
+      );
+      await Promise.all(SITE_NODES.map((node) => box.kill(node)));
+      await operate('promote');
+
+      await site.hangUp(...(await site.callIn(MAIN_NUMBER, 'dr')));
+      // The outbound rule names the trunk whose cable ends at the lost site.
+      const mobile = site.nextMobile();
+      const id = await lab.phones.call(extension, mobile);
+      const gateway = await site.untilAnswered(lab.trunk, mobile);
+      await lab.hears(lab.phones, extension, id, GATEWAY_HZ);
+      await site.hangUp(gateway, [lab.phones, extension, id, 0]);
+    },
+  );
+
+  it("fails back, and the primary site's line carries calls again", { deadlineMs: 180_000 }, async () => {
+    const registers = (): number => carrier.requests().filter(({ method }) => method === 'REGISTER').length;
+    const before = registers();
+    await Promise.all(SITE_NODES.map((node) => site.box.powerOn(node)));
+    await waitFor(
+      'a fenced node holds the line',
+      async () => {
+        const statuses = await Promise.all(SITE_NODES.map((node) => site.box.requestNode(node, 'status')));
+        return (
+          statuses.some(({ isFenced, lines = [] }) => isFenced && lines[0]?.isHeld === true) ||
+          notYet(statuses)
+        );
+      },
+      SLOW,
+    );
+    assert.is(registers(), before);
+    await site.lab.trunk.command({ do: 'close', agent: 'gateway' });
+    await openGateway('10.77.0.11');
+    await operate('failback');
+    await site.untilRedundant();
+    for (const node of SITE_NODES) await site.hangUp(...(await site.callOut(await site.staff(node))));
+    await site.hangUp(...(await site.callIn()));
   });
 });

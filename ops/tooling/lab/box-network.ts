@@ -121,17 +121,17 @@ export class BoxNetwork {
   }
 
   /**
-   * Adds a carrier's own subnet, which has no route to any LAN, and gives each machine of the primary site a cable to it.
+   * Adds a carrier's own subnet, which has no route to any LAN, and gives each machine at these locations a cable to it.
    * @returns The namespace in which the carrier has the address `LINE_CARRIER`.
    */
-  async connectLine(): Promise<string> {
+  async connectLine(locations: readonly string[] = ['site']): Promise<string> {
     const namespace = this.#lineNamespace;
     await this.#apply(createNamespace(namespace));
     await this.#apply(createLan({ namespace, gateway: `${LINE_CARRIER}/29` }));
     // Otherwise the bridge takes the address of one of its ports, and changes it when that node loses power.
     await this.#apply({ namespace, lines: [`link set ${BRIDGE} address 02:00:0a:4f:05:01`] });
     for (const space of this.#options.plan.spaces) {
-      if (space.kind !== 'node' || space.location !== 'site') continue;
+      if (space.kind !== 'node' || !locations.includes(space.location)) continue;
       await this.#apply(plugInLine(namespace, space));
       this.#onLine.add(space.id);
     }

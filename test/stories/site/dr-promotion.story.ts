@@ -1,9 +1,8 @@
-import type { PromotionView } from '#web-admin/features/site/promotion/schemas.js';
 import { CARRIER_HZ, type Phone } from '#test/support/box/call-lab.js';
 import { DR_ADDRESSES, isStoreReady } from '#test/support/box/test-box.js';
 import { closeOpenEntry, leaveOpenEntry } from '#test/support/emergencies/open-entry.js';
 import { mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';
-import { readSealFindings, requestAndApprove, untilPassed } from '#test/support/site/operations.js';
+import { operateDrSite, readSealFindings } from '#test/support/site/operations.js';
 import { EMERGENCY_NUMBER, MAIN_NUMBER, story, type StorySite } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
@@ -48,22 +47,12 @@ async function answerEmergencyAtFencedNode(site: StorySite): Promise<void> {
   await sendCallsTo(site, DR_ADDRESSES.d);
 }
 
-/** Two people log in at the DR node, wait until the panel offers the action, approve it and see it pass. */
 async function operate(site: StorySite, action: 'promote' | 'failback'): Promise<void> {
   const [operator, manager] = await Promise.all([
     site.panel('operations', 'd'),
     site.panel('dutyManager', 'd'),
   ]);
-  await waitFor(
-    `the panel offers "${action}"`,
-    async () => {
-      const view = await operator.get<PromotionView>('promotion');
-      return (view.action === action && view.refusal === null) || notYet(view);
-    },
-    PATIENCE,
-  );
-  await requestAndApprove(operator, manager, { kind: action, subject: 'd' });
-  const { participants } = await untilPassed(manager, action === 'promote' ? 'promotion' : action);
+  const { participants } = await operateDrSite(operator, manager, action);
   assert.equal(participants, ['demo.operations', 'demo.duty-manager']);
 }
 

@@ -46,7 +46,7 @@ export class LineSite {
     const calls = largeHospital(SEATS, SEATS / 2, { dispatch: { reserve: 0 } });
     const { box } = makeTestBox({ calls, site, hasDemoLogin: true });
     const lab = await CallLab.start(t, box);
-    const namespace = await box.network.connectLine();
+    const namespace = await box.network.connectLine(['site', 'dr']);
     const patients = await UaFarm.start(namespace, clock);
     t.defer(() => patients.stop());
     return new LineSite(box, lab, namespace, patients);

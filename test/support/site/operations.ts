@@ -3,6 +3,7 @@ import type { Operation } from '#ops/runner/plan.js';
 import type { ApprovalKind } from '#web-admin/auth/model/approval-actions.js';
 import type { ApprovalView } from '#web-admin/features/platform/accounts/schemas.js';
 import type { NodeSealsView } from '#web-admin/features/platform/seals/schemas.js';
+import type { PromotionView } from '#web-admin/features/site/promotion/schemas.js';
 import { assert, assertRejects } from '../assert.js';
 import { failuresOf } from '../box/dr-site.js';
 import { notYet, waitFor } from '../wait.js';
@@ -50,6 +51,24 @@ export async function untilPassed(panel: PanelSession, kind: string): Promise<Op
   );
   assert.equal([operation.state, ...failuresOf(operation)], ['passed']);
   return operation;
+}
+
+/** Two people at the DR node wait until the panel offers the action, approve it and see it pass. */
+export async function operateDrSite(
+  operator: PanelSession,
+  manager: PanelSession,
+  action: 'promote' | 'failback',
+): Promise<Operation> {
+  await waitFor(
+    `the panel offers "${action}"`,
+    async () => {
+      const view = await operator.get<PromotionView>('promotion');
+      return (view.action === action && view.refusal === null) || notYet(view);
+    },
+    { deadlineMs: 40_000, intervalMs: 500 },
+  );
+  await requestAndApprove(operator, manager, { kind: action, subject: 'd' });
+  return untilPassed(manager, action === 'promote' ? 'promotion' : action);
 }
 
 /** Returns what any panel has found changed in the store, as `<table> <ID> <problem>`. */
