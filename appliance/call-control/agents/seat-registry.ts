@@ -461,6 +461,11 @@ export class SeatRegistry {
     return entry.calls.size > 0 || (entry.state.name === 'talking' && entry.state.callId !== leftCallId);
   }
 
+  /** Whether this is known to be the oldest of the calls that the seat is in. It is unknown without a login. */
+  isFirstCall(seatId: string, callId: string): boolean {
+    return this.#seats.get(seatId)?.state.callId === callId;
+  }
+
   /** Whether the oldest of the calls that the seat is in is not on this node. */
   isFirstCallAtPartner(seatId: string): boolean {
     const callId = this.#seats.get(seatId)?.state.callId;

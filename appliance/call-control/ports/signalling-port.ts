@@ -212,7 +212,7 @@ export interface SignallingListener {
    * Handles a REFER.
    * @returns The response status: 202 or an error.
    */
-  onReferral(legId: string, referral: Referral): number;
+  onReferral(legId: string, referral: Referral): number | Promise<number>;
   /**
    * Handles an out-of-dialog OPTIONS to `user`.
    * @param handOver The value of `HAND_OVER_HEADER`. Not verified.

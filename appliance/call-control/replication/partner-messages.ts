@@ -5,6 +5,7 @@
  */
 import type { ConsultationRequest, GivenTarget, LegMessage } from '../transfers/attended-transfer.js';
 import type { PickupRequest, RingingCall } from '../transfers/call-pickup.js';
+import type { ReversedReferral } from '../transfers/refer-handler.js';
 import type { SeatCommand } from '../routing/model/feature-codes.js';
 import type { TestMessage } from '../diagnostics/model/test-protocol.js';
 import type { OwnLeg } from '../emergency/model/own-legs.js';
@@ -35,6 +36,10 @@ export type PartnerMessage =
   /** Requests the consulted party of one of the receiver's dialogs for a call on the sender. */
   | ({ readonly kind: 'requestLeg'; readonly id: number } & ConsultationRequest)
   | ({ readonly kind: 'givenLeg'; readonly id: number } & GivenTarget)
+  /** A REFER in a consultation on the sender has named a call that the sender does not have. */
+  | ({ readonly kind: 'reverseReferral'; readonly id: number } & ReversedReferral)
+  /** @property status The response to that REFER. Absent if the sender has no such held call either. */
+  | { readonly kind: 'referralResult'; readonly id: number; readonly status?: number | undefined }
   /** A seat has dialled the pickup code on the sender. */
   | { readonly kind: 'requestPickup'; readonly id: number; readonly request: PickupRequest }
   /** @property call Absent if no such call is ringing on the sender. */
@@ -73,6 +78,7 @@ const URGENT: ReadonlySet<PartnerMessage['kind']> = new Set([
   'declinePartnerSeat',
   'outcome',
   'givenLeg',
+  'referralResult',
   'pickupResult',
   'ownLegs',
   'ownCallNews',
@@ -110,6 +116,14 @@ const FIELDS: Readonly<Record<PartnerMessage['kind'], Readonly<Record<string, st
   outcome: { id: 'number', outcome: 'string' },
   requestLeg: { id: 'number', replaced: 'object' },
   givenLeg: { id: 'number' },
+  reverseReferral: {
+    id: 'number',
+    replaced: 'object',
+    seatId: 'string',
+    referral: 'object',
+    openedWallMs: 'number',
+  },
+  referralResult: { id: 'number' },
   requestPickup: { id: 'number', request: 'object' },
   pickupResult: { id: 'number' },
   legTaken: { legId: 'string' },

@@ -6,6 +6,7 @@ import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { AttendedTransfers, ConsultationRequest, GivenTarget } from '../transfers/attended-transfer.js';
 import type { CallPickup, PickupRequest, RingingCall } from '../transfers/call-pickup.js';
+import type { ReferHandler, ReversedReferral } from '../transfers/refer-handler.js';
 import type { SeatCommand } from '../routing/model/feature-codes.js';
 import {
   isUrgent,
@@ -56,6 +57,7 @@ export interface PartnerOptions {
   readonly onOwnLegs: (legs: readonly OwnLeg[]) => void;
   readonly onOwnCallNews: (news: OwnCallNews) => void;
   readonly transfers: Pick<AttendedTransfers, 'give' | 'onDetachedLeg' | 'onTaken'>;
+  readonly onReversed: ReferHandler['onReversed'];
   readonly onPickup: CallPickup['serve'];
   readonly onReplicas: (message: ReplicaMessage) => void;
   readonly onLines: (lines: LinesInUse) => void;
@@ -75,8 +77,14 @@ export interface PartnerOptions {
 /** Kept short because a user is waiting on the phone. */
 const RESPONSE_TIMEOUT_MS = 2000;
 
-type PartnerRequest = Extract<PartnerMessage, { readonly kind: 'command' | 'requestLeg' | 'requestPickup' }>;
-type PartnerResponse = Extract<PartnerMessage, { readonly kind: 'outcome' | 'givenLeg' | 'pickupResult' }>;
+type PartnerRequest = Extract<
+  PartnerMessage,
+  { readonly kind: 'command' | 'requestLeg' | 'requestPickup' | 'reverseReferral' }
+>;
+type PartnerResponse = Extract<
+  PartnerMessage,
+  { readonly kind: 'outcome' | 'givenLeg' | 'pickupResult' | 'referralResult' }
+>;
 
 type ForwardedMessage =
   | ReplicaMessage
@@ -175,6 +183,12 @@ export class Partner {
   async requestLeg(request: ConsultationRequest): Promise<GivenTarget> {
     const answer = await this.#request((id) => ({ kind: 'requestLeg', id, ...request }));
     return answer?.kind === 'givenLeg' ? answer : {};
+  }
+
+  /** @returns undefined if the partner does not respond, as release 1.3 does not. */
+  async reverse(request: ReversedReferral): Promise<{ readonly status?: number | undefined } | undefined> {
+    const answer = await this.#request((id) => ({ kind: 'reverseReferral', id, ...request }));
+    return answer?.kind === 'referralResult' ? answer : undefined;
   }
 
   /** @returns The call that the partner found or joined; undefined if there is none or the partner does not respond. */
@@ -288,11 +302,13 @@ export class Partner {
       case 'command':
       case 'requestLeg':
       case 'requestPickup':
+      case 'reverseReferral':
         void this.#serve(message);
         break;
       case 'outcome':
       case 'givenLeg':
       case 'pickupResult':
+      case 'referralResult':
         this.#resolveRequest(message.id, message);
         break;
       case 'drained':
@@ -409,12 +425,14 @@ export class Partner {
   }
 
   async #buildResponse(question: PartnerRequest): Promise<PartnerResponse> {
-    const { onCommand, onPickup, transfers } = this.#options;
+    const { onCommand, onPickup, onReversed, transfers } = this.#options;
     const { id } = question;
     if (question.kind === 'command')
       return { kind: 'outcome', id, outcome: await onCommand(question.seatId, question.command) };
     if (question.kind === 'requestPickup')
       return { kind: 'pickupResult', id, call: await onPickup(question.request) };
+    if (question.kind === 'reverseReferral')
+      return { kind: 'referralResult', id, status: onReversed(question) };
     return { kind: 'givenLeg', id, ...(await transfers.give(question)) };
   }
 

@@ -96,6 +96,15 @@ export class DrachtioSignalling implements SignallingPort {
     this.#srf.on('error', (error: unknown) => {
       log.warn({ err: error }, 'SIP engine connection error');
     });
+    // A phone that transfers before the answer may send its REFER in the early dialog of the consultation.
+    this.#srf.use((request, response, next) => {
+      const leg = request.method === 'REFER' ? this.#incoming.findUnanswered(request) : undefined;
+      if (leg === undefined) next();
+      else
+        this.#guarded(() => {
+          this.#inDialog.onRefer(leg, request, response);
+        })(request, response);
+    });
     this.#srf.invite(
       this.#guarded((request, response) => {
         this.#incoming.onInvite(request, response, listener);

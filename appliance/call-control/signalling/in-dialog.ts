@@ -127,17 +127,7 @@ export class InDialogRequests {
     dialog.on(
       'refer',
       this.#options.guarded((request, response) => {
-        // From the second REFER on, the `id` parameter tells the phone which one is meant (RFC 3515 2.4.6).
-        const id = Number.parseInt(request.get('CSeq'), 10);
-        leg.referral = leg.referral === undefined ? 'refer' : `refer;id=${String(id)}`;
-        const status = this.#legs.listener?.onReferral(legId, this.#referralOf(request)) ?? 503;
-        if (status === 403)
-          logForbidden(
-            this.#options.log,
-            request,
-            'only a seat may transfer, and only to a number that it may call',
-          );
-        response.send(status, undefined, {});
+        this.onRefer(leg, request, response);
       }, legId),
     );
     dialog.on(
@@ -214,6 +204,25 @@ export class InDialogRequests {
         this.#options.log.error({ leg: legId, err: error }, 'failed to apply the SDP answer in an ACK');
       },
     );
+  }
+
+  /** Handles a REFER in the leg's dialog, which may be an early one. */
+  onRefer(leg: Leg, request: SrfRequest, response: SrfResponse): void {
+    const { log } = this.#options;
+    // From the second REFER on, the `id` parameter tells the phone which one is meant (RFC 3515 2.4.6).
+    const id = Number.parseInt(request.get('CSeq'), 10);
+    leg.referral = leg.referral === undefined ? 'refer' : `refer;id=${String(id)}`;
+    const respond = (status: number): void => {
+      if (status === 403)
+        logForbidden(log, request, 'only a seat may transfer, and only to a number that it may call');
+      response.send(status, undefined, {});
+    };
+    const status = this.#legs.listener?.onReferral(leg.legId, this.#referralOf(request)) ?? 503;
+    if (typeof status === 'number') respond(status);
+    else
+      status.then(respond).catch((error: unknown) => {
+        log.error({ err: error, leg: leg.legId }, 'failed to answer a REFER');
+      });
   }
 
   #referralOf(request: SrfRequest): Referral {

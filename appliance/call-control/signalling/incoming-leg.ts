@@ -83,12 +83,15 @@ export class IncomingLegs {
     });
   }
 
+  /** Finds the leg whose unanswered INVITE has the Call-ID of this request. */
+  findUnanswered(request: SrfRequest): Leg | undefined {
+    const sipCallId = request.get('Call-ID');
+    return [...this.#legs.values()].find(({ incoming }) => incoming?.request.get('Call-ID') === sipCallId);
+  }
+
   /** Handles the engine's notice that it has sent an INVITE to its fallback. An ordinary CANCEL follows, and finds no leg. */
   onWithdrawn(cancel: SrfRequest): void {
-    const sipCallId = cancel.get('Call-ID');
-    const leg = [...this.#legs.values()].find(
-      ({ incoming }) => incoming?.request.get('Call-ID') === sipCallId,
-    );
+    const leg = this.findUnanswered(cancel);
     if (leg === undefined || cancel.source !== 'application') return;
     delete leg.incoming;
     this.#legs.ended(leg.legId, { cause: 'sent elsewhere', by: 'wardline', isElsewhere: true });

@@ -94,6 +94,8 @@ export interface SrfApi extends EventEmitter {
     options: object,
     callback: (error: Error | null, request: SrfRequest | undefined) => void,
   ): void;
+  /** Sees every request that no established dialog has handled. Unlike the methods below, it asks the engine for none. */
+  use(handler: (request: SrfRequest, response: SrfResponse, next: () => void) => void): void;
   invite(handler: RequestHandler): void;
   cancel(handler: RequestHandler): void;
   register(handler: RequestHandler): void;

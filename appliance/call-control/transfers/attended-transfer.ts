@@ -39,6 +39,8 @@ export interface ConsultationRequest {
   readonly replaced: ReplacedDialog;
   /** The seat that has sent the REFER. Release 1.3 omits it, and can only take a leg that has answered. */
   readonly seatId?: string | undefined;
+  /** The REFER was sent in the consultation itself, which therefore gets the final NOTIFY before it ends. */
+  readonly isReversed?: boolean;
 }
 
 /** What a consultation has left when it was ended for a transfer; empty if there was none. */
@@ -49,7 +51,10 @@ export interface GivenTarget {
 }
 
 export interface AttendedTransfersOptions {
-  readonly signalling: Pick<SignallingPort, 'end' | 'findReplaced' | 'giveLeg' | 'readLeg' | 'takeLeg'>;
+  readonly signalling: Pick<
+    SignallingPort,
+    'end' | 'findReplaced' | 'giveLeg' | 'notifyReferral' | 'readLeg' | 'takeLeg'
+  >;
   readonly partner: {
     readonly isUp: boolean;
     requestLeg(request: ConsultationRequest): Promise<GivenTarget>;
@@ -63,8 +68,12 @@ export interface AttendedTransfersOptions {
   readonly log: Log;
 }
 
-interface Consultation {
+interface SeatDialog {
   readonly call: CallSession;
+  readonly agent: Leg;
+}
+
+interface Consultation extends SeatDialog {
   readonly target: TransferTarget;
 }
 
@@ -117,8 +126,7 @@ export class AttendedTransfers {
       const local = this.#findConsultation(request);
       if (local?.target.kind === 'consulted' && local.call.state.homeNodeId === homeNodeId) {
         // Join before leaving the consultation, so that the transferred seat is never seen as free.
-        if (this.#join(call, byLegId, local.target))
-          local.call.apply({ kind: 'legGiven', legId: local.target.leg.legId });
+        if (this.#join(call, byLegId, local.target)) this.#endConsultation(local, request);
         return;
       }
       const { given, to } = await (local === undefined ? partner.requestLeg(request) : this.give(request));
@@ -146,16 +154,16 @@ export class AttendedTransfers {
     const { signalling, seats, clock, log } = this.#options;
     const found = this.#findConsultation(request);
     if (found === undefined) return {};
-    const { call, target } = found;
+    const { target } = found;
     if (target.kind === 'unanswered') {
-      call.apply({ kind: 'closeAsked', reason: 'transferred' });
+      this.#endConsultation(found, request);
       return { to: target.to };
     }
     const { leg } = target;
     // Keep the seat busy between the two calls.
     if (leg.party.kind === 'seat') seats.callBegan(leg.party.seatId, leg.legId);
     // This comes before any wait, because the phone's BYE for the consultation would hang up the consulted party too.
-    call.apply({ kind: 'legGiven', legId: leg.legId });
+    this.#endConsultation(found, request);
     const timer = clock.schedule(HANDOVER_TIMEOUT_MS, () => {
       log.warn({ leg: leg.legId }, 'consulted leg was not taken over before the timeout; hanging up');
       if (this.#finishHandover(leg.legId)) signalling.end(leg.legId);
@@ -255,7 +263,20 @@ export class AttendedTransfers {
     return true;
   }
 
-  #findConsultation({ replaced, seatId }: ConsultationRequest): Consultation | undefined {
+  #endConsultation({ call, agent, target }: Consultation, { isReversed }: ConsultationRequest): void {
+    if (isReversed === true) this.#options.signalling.notifyReferral(agent.legId, 200);
+    if (target.kind === 'unanswered') call.apply({ kind: 'closeAsked', reason: 'transferred' });
+    else call.apply({ kind: 'legGiven', legId: target.leg.legId });
+  }
+
+  #findConsultation(request: ConsultationRequest): Consultation | undefined {
+    const found = this.findDialog(request);
+    const target = found && findTransferTarget(found.call.state, found.agent);
+    return target && { ...found, target };
+  }
+
+  /** Finds the dialog that a REFER names, if it is on this node and belongs to the same seat. */
+  findDialog({ replaced, seatId }: ConsultationRequest): SeatDialog | undefined {
     const { signalling, calls, findCall } = this.#options;
     // An early dialog is known only by the Call-ID of its INVITE.
     const legId =
@@ -267,8 +288,7 @@ export class AttendedTransfers {
     const agent = [call.state.caller, call.state.other].find((leg) => leg?.legId === legId);
     if (agent?.party.kind !== 'seat') return undefined;
     const isAllowed = seatId === undefined ? call.state.name === 'talking' : agent.party.seatId === seatId;
-    const target = isAllowed ? findTransferTarget(call.state, agent) : undefined;
-    return target && { call, target };
+    return isAllowed ? { call, agent } : undefined;
   }
 
   /**

@@ -2,20 +2,34 @@
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { LegFailed, LegRouter } from '../calls/leg-router.js';
+import { callerLegId } from '../calls/model/call-draft.js';
 import type { CallState, Leg, Party, TransferDestination } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
-import type { Referral } from '../ports/signalling-port.js';
+import type { Referral, ReplacedDialog } from '../ports/signalling-port.js';
 import type { CallPlan, DialPlan } from '../routing/dial-plan.js';
 import type { RoutePlan } from '../routing/model/plan-route.js';
 import type { TrunkSelector } from '../trunks/trunk-selector.js';
-import type { AttendedTransfers } from './attended-transfer.js';
+import type { AttendedTransfers, ConsultationRequest } from './attended-transfer.js';
+
+/** A REFER that was sent in a consultation, restated for the held call that it has named. */
+export interface ReversedReferral extends ConsultationRequest {
+  readonly seatId: string;
+  /** The REFER that the phone would have sent in the held call. */
+  readonly referral: Referral;
+  /** When the consultation was dialled. */
+  readonly openedWallMs: number;
+}
 
 export interface ReferHandlerOptions {
   readonly legs: Pick<LegRouter, 'findCall'>;
-  readonly seats: Pick<SeatRegistry, 'findSeat'>;
+  readonly seats: Pick<SeatRegistry, 'findSeat' | 'isFirstCall' | 'isFirstCallAtPartner'>;
   readonly dialPlan: Pick<DialPlan, 'planTransfer'>;
   readonly trunkSelector: TrunkSelector;
-  readonly transfers: Pick<AttendedTransfers, 'complete'>;
+  readonly transfers: Pick<AttendedTransfers, 'complete' | 'findDialog'>;
+  /** Calls the partner's `onReversed`. Resolves to undefined if the partner does not respond. */
+  readonly partner: {
+    reverse(request: ReversedReferral): Promise<{ readonly status?: number | undefined } | undefined>;
+  };
   /** The call limits of admission control. */
   readonly limits: {
     mayTransfer(state: CallState): boolean;
@@ -27,11 +41,13 @@ export interface ReferHandlerOptions {
 
 interface TransferRequest {
   readonly call: CallSession;
-  /** The leg that has sent the REFER, and its seat. */
+  /** The transferor's leg, and its seat. */
   readonly legId: string;
   readonly seatId: string;
   /** The party that is transferred. */
   readonly stays: Leg | undefined;
+  /** The REFER was sent in the consultation, not on this leg. */
+  readonly isReversed?: boolean;
 }
 
 export class ReferHandler {
@@ -45,24 +61,70 @@ export class ReferHandler {
 
   /**
    * Handles a REFER.
-   * @returns The response status: 202 or an error.
+   * @returns The response status: 202 or an error. It is a promise if the partner has to be asked.
    */
-  onReferral(legId: string, referral: Referral): number {
+  onReferral(legId: string, referral: Referral): number | Promise<number> {
     const call = this.#options.legs.findCall(legId);
     if (call === undefined) return 481;
     const { caller, other } = call.state;
     const by = [caller, other].find((leg) => leg?.legId === legId);
     // Otherwise an external caller could place calls at the hospital's expense and with its caller ID.
     if (by?.party.kind !== 'seat') return 403;
-    const stays = by === caller ? other : caller;
-    const status = this.#transfer({ call, legId, seatId: by.party.seatId, stays }, referral);
-    if (status !== 202) call.apply({ kind: 'transferRefused', legId });
+    const { seatId } = by.party;
+    const request = { call, legId, seatId, stays: by === caller ? other : caller };
+    const { callId } = call.state;
+    const mayBeConsultation =
+      legId === callerLegId(callId) && !this.#options.seats.isFirstCall(seatId, callId);
+    return referral.replaced !== undefined && mayBeConsultation
+      ? this.#reverse(request, referral, referral.replaced)
+      : this.#transfer(request, referral);
+  }
+
+  /**
+   * Transfers the held call that a REFER in a consultation has named.
+   * @returns The status for that REFER, or undefined unless the seat is connected in such a call here, and the call is
+   *   older than the consultation.
+   */
+  onReversed(reversed: ReversedReferral): number | undefined {
+    const { call, agent } = this.#options.transfers.findDialog(reversed) ?? {};
+    if (call?.state.name !== 'talking' || agent === undefined) return undefined;
+    const { caller, other, openedWallMs } = call.state;
+    if (openedWallMs >= reversed.openedWallMs) return undefined;
+    const stays = agent === caller ? other : caller;
+    const request = { call, legId: agent.legId, seatId: reversed.seatId, stays, isReversed: true };
+    return this.#transfer(request, reversed.referral);
+  }
+
+  /**
+   * A phone may send its REFER in the consultation and name the held call (RFC 5589 7.2). The two dialogs are swapped
+   * here, so that it is always the held call that continues. If the named call is not one, the REFER applies as sent.
+   */
+  #reverse(request: TransferRequest, referral: Referral, replaced: ReplacedDialog): number | Promise<number> {
+    const { transfers, partner, seats } = this.#options;
+    const { seatId } = request;
+    const { sipCallId, dialled, openedWallMs } = request.call.state;
+    const consultation = { number: dialled, replaced: { sipCallId, toTag: '', fromTag: '' } };
+    const reversed = { replaced, seatId, referral: consultation, openedWallMs };
+    if (transfers.findDialog(reversed) !== undefined)
+      return this.onReversed(reversed) ?? this.#transfer(request, referral);
+    const isHeldAtPartner = seats.isFirstCallAtPartner(seatId);
+    // The phone may hang up the held call as soon as it has the 202, so that waits until the transfer has started.
+    return partner.reverse(reversed).then((response) => {
+      // Refer-To then has the number of a patient who is still on the line.
+      const number = response === undefined && isHeldAtPartner ? '' : referral.number;
+      return response?.status ?? this.#transfer(request, { number, replaced });
+    });
+  }
+
+  #transfer(request: TransferRequest, referral: Referral): number {
+    const status = this.#start(request, referral);
+    if (status !== 202) request.call.apply({ kind: 'transferRefused', legId: request.legId });
     return status;
   }
 
-  #transfer(request: TransferRequest, { number, replaced }: Referral): number {
+  #start(request: TransferRequest, { number, replaced }: Referral): number {
     const { transfers, limits } = this.#options;
-    const { call, legId, seatId } = request;
+    const { call, legId, seatId, isReversed = false } = request;
     if (!limits.mayTransfer(call.state)) return 486;
     if (replaced === undefined) {
       const to = this.#planNumber(request, number);
@@ -72,8 +134,8 @@ export class ReferHandler {
     }
     if (call.state.name !== 'talking' || call.state.consultation?.legId === legId) return 481;
     // The transfer starts before its target is known, because the phone may hang up right after its REFER.
-    call.apply({ kind: 'transferRequested', legId, isReferred: true, to: undefined });
-    void transfers.complete(call, legId, { replaced, seatId }, (ringing) => {
+    call.apply({ kind: 'transferRequested', legId, isReferred: true, isReversed, to: undefined });
+    void transfers.complete(call, legId, { replaced, seatId, isReversed }, (ringing) => {
       // If the phone's CANCEL or BYE has overtaken its REFER, the number in Refer-To is dialled (RFC 5589 7.7).
       const to = ringing === undefined ? this.#planNumber(request, number) : this.#admit(request, ringing);
       const target = typeof to === 'number' ? to : ({ kind: 'unanswered', to } as const);

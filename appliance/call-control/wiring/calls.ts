@@ -191,6 +191,7 @@ export function wireInbound(
     dialPlan,
     trunkSelector,
     transfers,
+    partner,
     limits: admission,
     applyPlan: inbound.applyPlan.bind(inbound),
   });

@@ -33,6 +33,7 @@ export function wirePartner(
       },
     },
     ownCalls: () => buildSyncMessages(later()),
+    onReversed: (request) => later().refer.onReversed(request),
     onPickup: (request) => later().pickup.serve(request),
     onReplicas: options.onReplicas,
     onCommand: (seatId, command) => later().phones.executeLocally(seatId, command),

@@ -208,7 +208,7 @@ spec("an emergency that is transferred to a doctor's mailbox", (it) => {
     it(`rings the seats again, ${number === DOCTOR ? 'if dialled directly' : 'if a ward phone forwards it'}`, async () => {
       const { site, caller, agent } = await talk();
       site.nodes.a.register('8009');
-      site.control.sip.onReferral(agent.legId, { number, replaced: undefined });
+      void site.control.sip.onReferral(agent.legId, { number, replaced: undefined });
       await site.bye(agent);
       const redirects = [{ number: DOCTOR, host: '', port: undefined }];
       for (const ward of site.ringing('8009'))
@@ -542,7 +542,7 @@ spec("the agent's word", (it) => {
   type Scene = Awaited<ReturnType<typeof talk>>;
   const toWard = ({ site, agent }: Scene) => {
     site.nodes.a.register('8009');
-    site.control.sip.onReferral(agent.legId, { number: '8009', replaced: undefined });
+    void site.control.sip.onReferral(agent.legId, { number: '8009', replaced: undefined });
     return site.bye(agent);
   };
   for (const [situation, prepare, keys] of [

@@ -61,6 +61,8 @@ export class FakeCallNode {
   readonly telephony = { ...configs.telephony };
   /** The SIP commands issued, such as `INVITE <leg>`, `200 <leg>` and `end <leg>`. */
   readonly recorded: string[] = [];
+  /** The NOTIFYs about REFERs, as `<leg> <status>`. */
+  readonly referralNotices: string[] = [];
   /** Legs that were ended because the call was answered elsewhere. */
   readonly answeredElsewhere: string[] = [];
   /** Legs that the SIP engine would send to the fallback if this process hung. */
@@ -381,7 +383,7 @@ export class FakeCallNode {
       takeLeg: () => Promise.resolve(),
       giveLeg: () => undefined,
       sendDtmf: () => undefined,
-      notifyReferral: () => undefined,
+      notifyReferral: (legId, status) => void this.referralNotices.push(`${legId} ${String(status)}`),
       register: () => Promise.resolve({ status: 200, expiresSeconds: 60 }),
       probe: () => Promise.resolve({ status: 200, isUntrusted: false }),
       checkSync: () => Promise.resolve({ status: 200, isUntrusted: false }),

@@ -106,7 +106,7 @@ export class RecordedCalls {
   }
 
   async transfer({ homeNodeId, legId }: ModelLeg, number: string): Promise<void> {
-    this.sites.holderOf(homeNodeId)!.control.sip.onReferral(legId, { number, replaced: undefined });
+    void this.sites.holderOf(homeNodeId)!.control.sip.onReferral(legId, { number, replaced: undefined });
     await this.wait(1000);
   }
 

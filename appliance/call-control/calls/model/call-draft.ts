@@ -11,6 +11,7 @@ import type {
   Party,
   RingingLeg,
   Target,
+  Transfer,
   TransferTarget,
 } from './call-types.js';
 import { isUrgent } from './shown-number.js';
@@ -31,6 +32,10 @@ export function isFromAnotherCall({ callId }: CallState, { legId }: Leg): boolea
  */
 export function staysConnected({ name, other, transfer }: CallState): boolean {
   return name !== 'talking' && other !== undefined && transfer?.isReferred === false;
+}
+
+export function expectsNotify({ isReferred, isReversed }: Transfer): boolean {
+  return isReferred && isReversed !== true;
 }
 
 /** Whether the seat of this leg enters wrap-up when it leaves the call. */
@@ -193,7 +198,7 @@ export class CallDraft {
     const isServed = answeredWallMs !== undefined || reason === 'callback';
     if (voicemail !== undefined && !isServed && queuePosition?.trigger === undefined)
       this.do({ kind: 'requestCallback', queuePosition: voicemail.queuePosition });
-    if (transfer?.isReferred === true && transfer.byLegId !== gone)
+    if (transfer !== undefined && expectsNotify(transfer) && transfer.byLegId !== gone)
       this.do({ kind: 'notifyTransfer', legId: transfer.byLegId, status: 487 });
     for (const leg of [caller, other, joining?.leg])
       if (leg !== undefined) this.dismiss(leg, leg.legId !== gone && leg.legId !== keptLegId);

@@ -1,5 +1,5 @@
 /** Transitions of a call that is not connected yet: its queue position and the legs that are ringing for it. */
-import { staysConnected, type CallDraft } from './call-draft.js';
+import { expectsNotify, staysConnected, type CallDraft } from './call-draft.js';
 import { markIdentitiesDue } from './call-identity.js';
 import type {
   CallEvent,
@@ -346,7 +346,8 @@ export function recall(draft: CallDraft, seatId: string | undefined): void {
 
 export function notifyTransfer(draft: CallDraft, status: number): void {
   const { transfer } = draft.state;
-  if (transfer?.isReferred === true) draft.do({ kind: 'notifyTransfer', legId: transfer.byLegId, status });
+  if (transfer !== undefined && expectsNotify(transfer))
+    draft.do({ kind: 'notifyTransfer', legId: transfer.byLegId, status });
 }
 
 type JoinEvent = Extract<CallEvent, { readonly kind: 'joined' | 'joinFailed' }>;

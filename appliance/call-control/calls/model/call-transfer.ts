@@ -13,7 +13,7 @@ type EventOf<Kind> = Extract<CallEvent, { readonly kind: Kind }>;
 const UNNOTICED_MS = 5000;
 
 export function transferRequested(draft: CallDraft, event: EventOf<'transferRequested'>): void {
-  const { legId, isReferred, to } = event;
+  const { legId, isReferred, isReversed = false, to } = event;
   const by = draft.findLeg(legId);
   // An agent who left a consultation this way would leave the held party waiting for nothing.
   if (draft.state.name !== 'talking' || by === undefined || legId === draft.state.consultation?.legId) {
@@ -23,7 +23,7 @@ export function transferRequested(draft: CallDraft, event: EventOf<'transferRequ
   }
   const stays = draft.counterpart(legId) ?? by;
   const recallSeatId = by.party.kind === 'seat' ? by.party.seatId : undefined;
-  const transfer = { byLegId: legId, isReferred, recallSeatId };
+  const transfer = { byLegId: legId, isReferred, recallSeatId, ...(isReversed && { isReversed }) };
   // The transferee becomes the caller leg, whose media continues. The transferor leaves when the target answers.
   draft.change({ caller: stays, other: by, transfer, name: 'waiting' });
   draft.note('transferRequested', describeParty(by.party));

@@ -404,6 +404,8 @@ export interface Transfer {
   readonly byLegId: string;
   /** Whether the transferor sent a REFER and expects NOTIFYs (RFC 3515). */
   readonly isReferred: boolean;
+  /** The REFER was sent in the consultation, so this call's dialog has no subscription and gets no NOTIFY. */
+  readonly isReversed?: true;
   /** The seat to recall if the target does not answer and the transferor has already hung up. */
   readonly recallSeatId: string | undefined;
   /** The call in which the transferor is consulting. This call waits for it, neither queued nor ringing. */
@@ -529,6 +531,8 @@ export type CallEvent =
       readonly kind: 'transferRequested';
       readonly legId: string;
       readonly isReferred: boolean;
+      /** See `Transfer`. */
+      readonly isReversed?: boolean;
       /** The transferor is hung up at once. */
       readonly isBlind?: boolean;
       /** Undefined for a REFER that names a consultation, which may be on the partner. `targetFound` follows. */

@@ -680,7 +680,7 @@ spec('escalating a call to an emergency', (it) => {
   it('does not wait for the target of a pending transfer', async () => {
     const { clock, a, b, callId } = await openConnectedCall();
     await logIn(b, '8006', '1006');
-    a.control.sip.onReferral(`${callId}-1`, { number: '8006', replaced: undefined });
+    void a.control.sip.onReferral(`${callId}-1`, { number: '8006', replaced: undefined });
     await clock.advance(SOON_MS);
     a.control.sip.onLeg({ kind: 'key', legId: `${callId}-0`, key: '1' });
     assert.equal(describeCalls(a), [['waiting', false, 'key 1']]);
@@ -780,7 +780,7 @@ spec('an external caller connected to an agent', (it) => {
 
   it('cannot transfer the call, but the agent can', async () => {
     const { a, callId } = await openConnectedCall();
-    const refer = (leg: string): number =>
+    const refer = (leg: string): number | Promise<number> =>
       a.control.sip.onReferral(`${callId}-${leg}`, { number: `0${OTHER}`, replaced: undefined });
     assert.equal([refer('0'), refer('1')], [403, 202]);
   });
@@ -839,14 +839,14 @@ spec('transferring an emergency call', (it) => {
   it('uses the reserved lines for an external target', async () => {
     const { clock, a, callId } = await openEmergency();
     a.control.lines.choose = (trunkIds, isEmergency) => (isEmergency ? trunkIds : []);
-    a.control.sip.onReferral(`${callId}-1`, { number: `0${OTHER}`, replaced: undefined });
+    void a.control.sip.onReferral(`${callId}-1`, { number: `0${OTHER}`, replaced: undefined });
     await clock.advance(SOON_MS);
     assert.ok(a.recorded.includes(`INVITE ${callId}-2`), a.recorded.join());
   });
 
   it('escalates again instead of ending the call if the department does not answer', async () => {
     const { clock, a, callId } = await openEmergency();
-    a.control.sip.onReferral(`${callId}-1`, { number: COMPLAINTS, replaced: undefined });
+    void a.control.sip.onReferral(`${callId}-1`, { number: COMPLAINTS, replaced: undefined });
     await clock.advance(SOON_MS);
     const triggers = async (afterMs: number): Promise<readonly (string | undefined)[]> => {
       await clock.advance(afterMs);

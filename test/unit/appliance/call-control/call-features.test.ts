@@ -36,7 +36,7 @@ spec('connected identity', (it) => {
     const { a, soon, connect } = await openPair();
     const callId = await connect('8007', '8006');
     assert.equal(a.identities, []);
-    a.control.sip.onReferral(`${callId}-1`, { number: '8008', replaced: undefined });
+    void a.control.sip.onReferral(`${callId}-1`, { number: '8008', replaced: undefined });
     await soon();
     a.answers(`${callId}-2`);
     await soon();
@@ -48,7 +48,7 @@ spec('connected identity', (it) => {
     const callId = await connect(PATIENT, MAIN);
     const consultation = await connect('8005', '8006');
     const sipCallId = a.control.calls.sessions.get(consultation)?.state.sipCallId ?? '';
-    a.control.sip.onReferral(`${callId}-1`, {
+    void a.control.sip.onReferral(`${callId}-1`, {
       number: '8006',
       replaced: { sipCallId, toTag: '', fromTag: '' },
     });

@@ -64,7 +64,7 @@ spec('the transfer of an emergency', (it) => {
 
   it('does not let the caller exchange the emergency for an ordinary callback', async () => {
     const { sites, a, clock, caller, agent, call } = await connect();
-    a.control.sip.onReferral(agent.legId, { number: MAIN, replaced: undefined });
+    void a.control.sip.onReferral(agent.legId, { number: MAIN, replaced: undefined });
     sites.emit(caller, { kind: 'key', legId: caller.legId, key: '2' });
     await clock.advance(5000);
     assert.equal([call()?.name, caller.state], ['waiting', 'up']);

@@ -67,7 +67,7 @@ spec('call events', (it) => {
         'relay',
       );
     node.register('8006');
-    node.control.sip.onReferral(`${callId}-1`, { number: '8006', replaced: undefined });
+    void node.control.sip.onReferral(`${callId}-1`, { number: '8006', replaced: undefined });
     await clock.advance(SOON_MS);
     node.answers(`${callId}-2`);
     await clock.advance(SOON_MS);

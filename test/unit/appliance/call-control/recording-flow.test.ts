@@ -211,7 +211,7 @@ spec('call recording', (it) => {
 
   it('stops at a transfer into a department that is never recorded', async () => {
     const { node, call, wait, recorder, steps } = await openRecordedCall();
-    node.control.sip.onReferral(call().other!.legId, { number: '01065129315', replaced: undefined });
+    void node.control.sip.onReferral(call().other!.legId, { number: '01065129315', replaced: undefined });
     await wait();
     assert.is(steps.at(-1), 'recordingStopped policy');
     assert.equal([recorder.calls[0]?.state, recorder.calls[0]?.streams], ['paused', []]);
@@ -219,7 +219,7 @@ spec('call recording', (it) => {
 
   it('keeps the higher retention class after a transfer', async () => {
     const { node, call, wait, answer, recorder } = await openRecordedCall();
-    node.control.sip.onReferral(call().other!.legId, { number: '120', replaced: undefined });
+    void node.control.sip.onReferral(call().other!.legId, { number: '120', replaced: undefined });
     await wait();
     await answer();
     assert.equal([call().departmentId, recorder.calls[0]?.retentionClass], ['emergency', 'inpatient']);
@@ -427,7 +427,7 @@ spec('the transcript of a call', (it) => {
     const { node, call, wait, answer, say, shown } = await openRecordedCall();
     await say('您好');
     assert.equal(shown(undefined, 'seat-8001'), []);
-    node.control.sip.onReferral(call().other!.legId, { number: '120', replaced: undefined });
+    void node.control.sip.onReferral(call().other!.legId, { number: '120', replaced: undefined });
     await wait();
     await answer();
     await say('我住在东街');

@@ -51,7 +51,7 @@ spec('the Alert-Info of an emergency', (it) => {
       sites.dial('a', PATIENT, dialled);
       assert.equal(await tonesAt(extension, 5000), [tone]);
       const { legId } = await sites.answer(extension);
-      sites.nodes.a.control.sip.onReferral(legId, { number: '8009', replaced: undefined });
+      void sites.nodes.a.control.sip.onReferral(legId, { number: '8009', replaced: undefined });
       assert.equal(await tonesAt('8009', 1000), [tone]);
     }
   });

@@ -177,7 +177,7 @@ async function open(t: TestContext) {
     callIdFor: () => `c${String(calls.length + 1)}`,
     onIncoming: ({ legId }) => void calls.push(legId),
     onLeg: (event) => void events.push(event),
-    onReferral: () => 202,
+    onReferral: (legId) => (legId === 'c1-0' ? Promise.resolve(202) : 481),
     answerNode: () => undefined,
     credentialsFor: () => ({ username: 'house', password: 'secret' }),
     onEngine: (isConnected) => {
@@ -240,6 +240,15 @@ spec('drachtio signalling', (it) => {
     engine.cancel('patient');
     await waitFor('the leg has ended', () => events.length === 1);
     assert.equal(events, [{ kind: 'ended', legId: 'c1-0', cause: 'cancelled', by: 'party' }]);
+  });
+
+  it('accepts a REFER in the early dialog of a caller', async (t) => {
+    const { engine, signalling, comes } = await open(t);
+    await comes('patient');
+    signalling.ringBack('c1-0');
+    engine.comes('REFER', 2);
+    await waitFor('the response', () => engine.sent.length === 2);
+    assert.equal(engine.sent, ['180', '202']);
   });
 
   it('answers OPTIONS with its capabilities (RFC 3261 11.2)', async (t) => {

@@ -32,6 +32,7 @@ class Bench {
     this.transfers = new AttendedTransfers({
       signalling: {
         findReplaced: () => (this.isHere ? 'other-0' : undefined),
+        notifyReferral: () => undefined,
         readLeg: () => Promise.resolve({}),
         takeLeg: (legId, _record, at) => {
           note(`take ${legId} to ${at}`);

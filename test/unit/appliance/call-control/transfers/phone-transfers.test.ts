@@ -15,14 +15,21 @@ const RECALLED = [`${PATIENT} rings ${AGENT}`];
 const RINGING = [`${PATIENT} rings ${COLLEAGUE}`];
 const TRANSFERRED = [`${PATIENT} talks to ${COLLEAGUE}`];
 
+interface Consultation {
+  readonly sipCallId: string;
+  readonly ownLeg: string;
+}
+
 function nameOf({ seat, number = '' }: Readonly<Record<string, string>>): string {
   return seat?.replace('seat-', '') ?? number.replace('+86', '');
 }
 
 /** Connects a patient to the agent, whose phone then puts the call on hold. */
-async function openHeld(placement: Placement, dialled = MAIN, extension = AGENT) {
+async function openHeld(placement: Placement, dialled = MAIN, extension = AGENT, isLoggedIn = true) {
   const pair = await new PlacedPair(placement).start(extension, COLLEAGUE, '8007');
   const { atPatient, atAgent, atTarget, soon, answer } = pair;
+  if (!isLoggedIn)
+    await Promise.all([atAgent.control.phones.command(`seat-${extension}`, { kind: 'logout' }), soon()]);
   const isOutbound = dialled === PATIENT;
   const callId = atPatient.calls(isOutbound ? extension : PATIENT, dialled);
   await soon();
@@ -33,7 +40,7 @@ async function openHeld(placement: Placement, dialled = MAIN, extension = AGENT)
     session.apply({ kind: 'legRenegotiated', legId: agentLeg, sdp: 'answer', isHold });
   };
   hold(true);
-  const refer = (number: string, sipCallId?: string, legId = agentLeg, node = atPatient): number =>
+  const refer = (number: string, sipCallId?: string, legId = agentLeg, node = atPatient) =>
     node.control.sip.onReferral(legId, {
       number,
       replaced: sipCallId === undefined ? undefined : { sipCallId, toTag: 'to', fromTag: 'from' },
@@ -45,6 +52,17 @@ async function openHeld(placement: Placement, dialled = MAIN, extension = AGENT)
     const { sipCallId } = node.control.calls.sessions.get(id)!.state;
     return { id, sipCallId, ownLeg: `${id}-0`, targetLeg: `${id}-1` };
   };
+  /** Lets no more time pass than the response to a REFER takes. */
+  const untilResponse = async (response: number | Promise<number>): Promise<number> => {
+    if (typeof response === 'number') return response;
+    const sent: number[] = [];
+    void response.then((status) => sent.push(status));
+    while (sent.length === 0) await pair.clock.advance(1);
+    return response;
+  };
+  /** Sends the REFER in the consultation, naming the patient's dialog. */
+  const referBack = ({ ownLeg }: Consultation, number = PATIENT): Promise<number> =>
+    untilResponse(refer(number, isOutbound ? session.state.sipCallId : agentLeg, ownLeg, atAgent));
   const describe = (): readonly string[] =>
     pair.calls.map(({ name, caller, other, ringing, queuePosition }) => {
       const from = nameOf(describeParty(caller.party));
@@ -64,10 +82,48 @@ async function openHeld(placement: Placement, dialled = MAIN, extension = AGENT)
     agentLeg,
     hold,
     refer,
+    referBack,
+    untilResponse,
     consult,
     describe,
     ringingLeg,
   };
+}
+
+async function openForDialog(
+  placement: Placement,
+  isInConsultation: boolean,
+  dialled = MAIN,
+  isLoggedIn = true,
+) {
+  const scene = await openHeld(placement, dialled, AGENT, isLoggedIn);
+  const { atPatient, atAgent, agentLeg, refer, referBack, untilResponse } = scene;
+  return {
+    ...scene,
+    complete: (second: Consultation, number?: string): Promise<number> =>
+      isInConsultation
+        ? referBack(second, number)
+        : untilResponse(refer(number ?? COLLEAGUE, second.sipCallId)),
+    referrerOf: ({ ownLeg }: Consultation): string => (isInConsultation ? ownLeg : agentLeg),
+    notified: () => [...new Set([atPatient, atAgent])].flatMap(({ referralNotices }) => referralNotices),
+  };
+}
+
+/** Defines the spec in each placement, for a REFER in either of the phone's two dialogs. */
+function specInEachDialog(
+  title: string,
+  define: (
+    it: (name: string, run: () => Promise<void>) => void,
+    open: (dialled?: string, isLoggedIn?: boolean) => ReturnType<typeof openForDialog>,
+  ) => void,
+): void {
+  for (const isInConsultation of [false, true])
+    specInEachPlacement(
+      `${title}, referred in the ${isInConsultation ? 'consultation' : 'held call'}`,
+      (it, placement) => {
+        define(it, (...params) => openForDialog(placement, isInConsultation, ...params));
+      },
+    );
 }
 
 specInEachPlacement('a blind transfer at the phone', (it, placement) => {
@@ -84,62 +140,65 @@ specInEachPlacement('a blind transfer at the phone', (it, placement) => {
       const { pair, refer, consult, describe } = await openHeld(placement);
       const { ownLeg } = await consult();
       if (isCancelFirst) pair.hangUp(ownLeg);
-      refer(COLLEAGUE);
+      void refer(COLLEAGUE);
       await pair.end(ownLeg);
       assert.equal(describe(), RINGING);
     });
 });
 
-specInEachPlacement('an attended transfer at the phone', (it, placement) => {
+specInEachDialog('an attended transfer at the phone', (it, open) => {
   for (const hangsUp of [false, true])
     it(`moves the colleague to the patient${hangsUp ? ', although the phone hangs up right after its REFER' : ''}`, async () => {
-      const { pair, session, agentLeg, refer, consult, describe } = await openHeld(placement);
-      const { sipCallId, targetLeg } = await consult();
+      const { pair, session, agentLeg, complete, consult, describe } = await open();
+      const second = await consult();
+      const { targetLeg } = second;
       await pair.answer(targetLeg);
-      assert.is(refer(COLLEAGUE, sipCallId), 202);
+      assert.is(await complete(second), 202);
       if (hangsUp) pair.hangUp(agentLeg);
       await pair.clock.advance(3000);
       assert.equal([describe(), session.state.other?.legId], [TRANSFERRED, targetLeg]);
       assert.not.ok(pair.recorded.includes(`end ${targetLeg}`));
     });
 
-  it('rings the colleague again if the BYE of the consultation has overtaken the REFER', async () => {
-    const { pair, agentLeg, refer, consult, describe } = await openHeld(placement);
-    const { sipCallId, ownLeg, targetLeg } = await consult();
-    await pair.answer(targetLeg);
-    pair.hangUp(ownLeg);
-    refer(COLLEAGUE, sipCallId);
+  it('keeps the patient and the colleague if the consultation is hung up without waiting for the 202', async () => {
+    const { pair, agentLeg, complete, consult, describe } = await open();
+    const second = await consult();
+    await pair.answer(second.targetLeg);
+    const status = complete(second);
+    pair.hangUp(second.ownLeg);
+    await status;
     await pair.end(agentLeg);
-    assert.equal(describe(), RINGING);
+    assert.ok([...TRANSFERRED, ...RINGING].includes(describe().join()), describe().join());
   });
 
-  it('moves the patient to the colleague if the REFER is sent in the consultation', async () => {
-    const { pair, atAgent, agentLeg, refer, consult, describe } = await openHeld(placement);
-    const { ownLeg, targetLeg } = await consult();
-    await pair.answer(targetLeg);
-    refer(PATIENT, agentLeg, ownLeg, atAgent);
-    await pair.end(ownLeg);
-    assert.equal(describe(), [`${COLLEAGUE} talks to ${PATIENT}`]);
-  });
+  for (const dialled of [MAIN, PATIENT])
+    it(`continues the patient's call to ${dialled}, and notifies only the dialog of the REFER`, async () => {
+      const { pair, session, complete, consult, notified, referrerOf } = await open(dialled);
+      const second = await consult(DOCTOR);
+      await pair.answer(second.targetLeg);
+      await complete(second);
+      await pair.soon();
+      assert.equal([pair.calls, notified()], [[session.state], [`${referrerOf(second)} 200`]]);
+    });
 
-  it("takes no party out of another seat's call", async () => {
-    const { pair, atTarget, refer, consult, describe } = await openHeld(placement);
-    const { sipCallId, targetLeg } = await consult(COLLEAGUE, '8007', atTarget);
-    await pair.answer(targetLeg);
-    refer('', sipCallId);
+  it('works at a phone where no agent is logged in', async () => {
+    const { pair, complete, consult, describe } = await open(PATIENT, false);
+    const second = await consult();
+    await pair.answer(second.targetLeg);
+    await complete(second);
     await pair.soon();
-    assert.equal(describe().toSorted(), [`${PATIENT} talks to ${AGENT}`, `8007 talks to ${COLLEAGUE}`]);
+    assert.equal(describe(), TRANSFERRED);
   });
 });
 
-specInEachPlacement('a transfer at the phone before the answer', (it, placement) => {
+specInEachDialog('a transfer at the phone before the answer', (it, open) => {
   for (const hungUp of ['nothing', 'the held call', 'both calls'])
     it(`rings the colleague for the patient when the phone then hangs up ${hungUp}`, async () => {
-      const { pair, agentLeg, refer, consult, describe, ringingLeg } = await openHeld(placement);
-      const { sipCallId, ownLeg } = await consult();
-      assert.is(refer(COLLEAGUE, sipCallId), 202);
+      const { pair, agentLeg, complete, consult, describe, ringingLeg } = await open();
+      const second = await consult();
+      assert.is(await complete(second), 202);
       if (hungUp !== 'nothing') pair.hangUp(agentLeg);
-      if (hungUp === 'both calls') pair.hangUp(ownLeg);
+      if (hungUp === 'both calls') pair.hangUp(second.ownLeg);
       await pair.soon();
       assert.equal(describe(), RINGING);
       await pair.answer(ringingLeg());
@@ -153,32 +212,34 @@ specInEachPlacement('a transfer at the phone before the answer', (it, placement)
     [EMERGENCY, `${PATIENT} waits for help`],
   ] as const)
     it(`goes to ${number} also if Refer-To has our Contact instead of the number`, async () => {
-      const { pair, refer, consult, describe } = await openHeld(placement);
-      refer('', (await consult(number)).sipCallId);
+      const { pair, complete, consult, describe } = await open();
+      await complete(await consult(number), '');
       await pair.soon();
       assert.equal(describe(), [expected]);
     });
 
   it("leaves no missed call on the colleague's phone", async () => {
-    const { pair, atAgent, refer, consult } = await openHeld(placement);
-    const { sipCallId, targetLeg } = await consult();
-    refer(COLLEAGUE, sipCallId);
+    const { pair, atAgent, complete, consult } = await open();
+    const second = await consult();
+    const { targetLeg } = second;
+    await complete(second);
     await pair.soon();
     assert.equal(atAgent.answeredElsewhere, [targetLeg]);
   });
 
   it('keeps a colleague who answers at the same moment', async () => {
-    const { pair, session, refer, consult, describe } = await openHeld(placement);
-    const { sipCallId, targetLeg } = await consult();
+    const { pair, session, complete, consult, describe } = await open();
+    const second = await consult();
+    const { targetLeg } = second;
     pair.emit({ kind: 'answered', legId: targetLeg, sdp: 'answer' });
-    refer(COLLEAGUE, sipCallId);
+    await complete(second);
     await pair.soon();
     assert.equal([describe(), session.state.other?.legId], [TRANSFERRED, targetLeg]);
   });
 
   it('can be picked up by a third phone', async () => {
-    const { pair, atTarget, agentLeg, refer, consult, describe } = await openHeld(placement);
-    refer(COLLEAGUE, (await consult()).sipCallId);
+    const { pair, atTarget, agentLeg, complete, consult, describe } = await open();
+    await complete(await consult());
     await pair.end(agentLeg);
     atTarget.calls('8007', `*8*${COLLEAGUE}`);
     await pair.soon();
@@ -186,10 +247,50 @@ specInEachPlacement('a transfer at the phone before the answer', (it, placement)
   });
 
   it('ends both calls if the patient hangs up at the same moment', async () => {
-    const { pair, session, refer, consult, describe } = await openHeld(placement);
-    refer(COLLEAGUE, (await consult()).sipCallId);
+    const { pair, session, complete, consult, describe } = await open();
+    await complete(await consult());
     await pair.end(session.state.caller.legId);
     assert.equal(describe(), []);
+  });
+});
+
+specInEachPlacement('the call that a REFER names', (it, placement) => {
+  it('rings the colleague again if the BYE of the consultation has overtaken the REFER', async () => {
+    const { pair, agentLeg, refer, consult, describe } = await openHeld(placement);
+    const second = await consult();
+    await pair.answer(second.targetLeg);
+    pair.hangUp(second.ownLeg);
+    void refer(COLLEAGUE, second.sipCallId);
+    await pair.end(agentLeg);
+    assert.equal(describe(), RINGING);
+  });
+
+  it("takes no party out of another seat's call", async () => {
+    const { pair, atTarget, refer, consult, describe } = await openHeld(placement);
+    const { sipCallId, targetLeg } = await consult(COLLEAGUE, '8007', atTarget);
+    await pair.answer(targetLeg);
+    void refer('', sipCallId);
+    await pair.soon();
+    assert.equal(describe().toSorted(), [`${PATIENT} talks to ${AGENT}`, `8007 talks to ${COLLEAGUE}`]);
+  });
+
+  it("is not transferred from another seat's consultation", async () => {
+    const { pair, atTarget, agentLeg, refer, consult, describe } = await openHeld(placement);
+    const { ownLeg, targetLeg } = await consult(COLLEAGUE, '8007', atTarget);
+    await pair.answer(targetLeg);
+    await Promise.all([refer('', agentLeg, ownLeg, atTarget), pair.soon()]);
+    assert.equal(describe().toSorted(), [`${PATIENT} talks to ${AGENT}`, `${COLLEAGUE} talks to 8007`]);
+  });
+
+  it('is not dialled a second time if it is on a node that cannot be reached', async () => {
+    const { pair, atPatient, atAgent, agentLeg, refer, consult, describe } = await openHeld(placement);
+    const { ownLeg, targetLeg } = await consult();
+    await pair.answer(targetLeg);
+    const status = refer(PATIENT, agentLeg, ownLeg, atAgent);
+    atPatient.disconnect();
+    await Promise.all([status, pair.clock.advance(3000)]);
+    const unchanged = [`${PATIENT} talks to ${AGENT}`, `${COLLEAGUE} talks to ${AGENT}`];
+    assert.equal(describe().toSorted(), atPatient === atAgent ? TRANSFERRED : unchanged);
   });
 });
 
@@ -198,11 +299,16 @@ specInEachPlacement('a transfer at the phone that fails', (it, placement) => {
   const FAILURES: Readonly<Record<string, (scene: Scene) => Promise<unknown>>> = {
     'a wrong number': async ({ refer }) => refer('*0'),
     'a busy colleague': async ({ pair, refer, ringingLeg }) => {
-      refer(COLLEAGUE);
+      void refer(COLLEAGUE);
       await pair.reject(ringingLeg(), 486);
     },
     'a colleague who declines after a transfer before the answer': async (scene) => {
-      scene.refer(COLLEAGUE, (await scene.consult()).sipCallId);
+      void scene.refer(COLLEAGUE, (await scene.consult()).sipCallId);
+      await scene.pair.soon();
+      await scene.pair.reject(scene.ringingLeg(), 603);
+    },
+    'a colleague who declines after a REFER in the ringing consultation': async (scene) => {
+      await scene.referBack(await scene.consult());
       await scene.pair.soon();
       await scene.pair.reject(scene.ringingLeg(), 603);
     },
@@ -228,7 +334,7 @@ specInEachPlacement('a transfer at the phone that fails', (it, placement) => {
     pair.atPatient.control.legs.findCall(agentLeg)?.apply(judged);
     hold(false);
     await pair.clock.advance(3000);
-    refer('*0');
+    void refer('*0');
     await pair.end(agentLeg);
     assert.equal(describe(), [`${PATIENT} waits for help`]);
   });
@@ -239,7 +345,7 @@ specInEachPlacement('a transfer at the phone that fails', (it, placement) => {
   ] as const)
     it(`${isOver ? 'ends' : 'keeps'} the call if the agent resumes it and hangs up after ${String(talkMs)} ms`, async () => {
       const { pair, agentLeg, hold, refer, describe } = await openHeld(placement);
-      refer('*0');
+      void refer('*0');
       hold(false);
       await pair.clock.advance(talkMs);
       await pair.end(agentLeg);
@@ -248,7 +354,7 @@ specInEachPlacement('a transfer at the phone that fails', (it, placement) => {
 
   it('keeps the patient if the link between the nodes fails', async () => {
     const { pair, atPatient, agentLeg, refer, consult, describe } = await openHeld(placement);
-    refer(COLLEAGUE, (await consult()).sipCallId);
+    void refer(COLLEAGUE, (await consult()).sipCallId);
     atPatient.disconnect();
     await pair.end(agentLeg);
     assert.ok(describe().includes(RINGING[0]!), describe().join());
@@ -256,7 +362,7 @@ specInEachPlacement('a transfer at the phone that fails', (it, placement) => {
 
   it('returns the patient to the agent if the node fails before it has found the consultation', async () => {
     const { pair, session, agentLeg, refer } = await openHeld(placement);
-    refer(COLLEAGUE, 'elsewhere');
+    void refer(COLLEAGUE, 'elsewhere');
     const { state } = session;
     const adopted = new FakeCallNode(placement.patient, pair.clock).control.calls.adopt(state);
     adopted.resume(adoptCall(state, new Set([state.caller.legId, agentLeg]), pair.clock.wallMs()));
