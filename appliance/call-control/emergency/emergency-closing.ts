@@ -47,15 +47,20 @@ interface Word {
 const WORD_KEYS: Readonly<Record<string, AgentWord>> = {
   '1': 'helped',
   '2': 'notEmergency',
-  '3': 'nuisance',
   '#': 'nuisance',
 };
 const SECOND_KEY_MS = 3000;
+/**
+ * An agent may key a code such as `*15*991#` into the call instead of a second line, and then try `#1`. The code's `#` begins
+ * no word, because it would make `##` of that and hang up on the patient.
+ */
+const WORD_START = /(?<!\*\d+\*\d+)#$/;
+const KEYS_KEPT = 16;
 
 export class EmergencyClosing {
   readonly #options: EmergencyClosingOptions;
-  /** When the helper pressed `#`, if that was the last key. */
-  readonly #firstKeyMs = new WeakMap<CallSession, number>();
+  /** The helper's latest keys since the last word, and the time of the last one. */
+  readonly #pressed = new WeakMap<CallSession, { readonly keys: string; readonly atMs: number }>();
   #wordsAudited = 0;
 
   constructor(options: EmergencyClosingOptions) {
@@ -182,11 +187,12 @@ export class EmergencyClosing {
     // Keys that come through a tie trunk are left to the node that has the agent.
     if (session === undefined || by === undefined || findTieNodeId(by) !== undefined) return;
     const nowMs = this.#options.clock.monotonicMs();
-    const isSecond = nowMs - (this.#firstKeyMs.get(session) ?? -Infinity) <= SECOND_KEY_MS;
-    const kind = isSecond ? WORD_KEYS[digit] : undefined;
-    this.#firstKeyMs.delete(session);
+    const last = this.#pressed.get(session);
+    const keys = last !== undefined && nowMs - last.atMs <= SECOND_KEY_MS ? last.keys : '';
+    const kind = WORD_START.test(keys) ? WORD_KEYS[digit] : undefined;
+    const kept = kind === undefined ? (keys + digit).slice(-KEYS_KEPT) : '';
+    this.#pressed.set(session, { keys: kept, atMs: nowMs });
     if (kind !== undefined) this.#say(session, { kind, by });
-    else if (digit === '#') this.#firstKeyMs.set(session, nowMs);
   }
 }
 

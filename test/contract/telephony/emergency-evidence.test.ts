@@ -547,7 +547,7 @@ spec("the agent's word", (it) => {
   };
   for (const [situation, prepare, keys] of [
     ['on hold', ({ site, agent }: Scene) => site.hold(agent), '##'],
-    ['who holds the call', ({ site, caller }: Scene) => site.hold(caller), '#3'],
+    ['who holds the call', ({ site, caller }: Scene) => site.hold(caller), '##'],
     ['who rings again because the agent hung up at once', ({ site, agent }: Scene) => site.bye(agent), ''],
     ['who is being transferred', toWard, ''],
     ['who has hung up', ({ site, caller }: Scene) => site.bye(caller), ''],

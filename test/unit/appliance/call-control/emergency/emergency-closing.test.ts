@@ -86,7 +86,11 @@ cases(
     ['do nothing without the #', { keys: '123' }, []],
     ['say "helped" with #1, once', { keys: '#12' }, [said('helped')]],
     ['say "not urgent" with #2', { keys: '#2' }, [said('notEmergency'), 'undid c']],
-    ['end it with #3', { keys: '#3' }, BY_AGENT],
+    ['do not end it with #3, which is a slip from #2', { keys: '#3' }, []],
+    ['say "helped" with #1 after its code was keyed into the call', { keys: '*15*991##1' }, [said('helped')]],
+    ['do not end it with a # too many after a code', { keys: '*15*992##' }, []],
+    ['end it with ## after a code', { keys: '*15*993###' }, BY_AGENT],
+    ['end it with ## after other keys', { keys: '*991##' }, BY_AGENT],
     ['do not count in a consultation, which may be with a menu', { call: { consultation: {} as never } }, []],
     [
       'end a callback that is still ringing with any word',
