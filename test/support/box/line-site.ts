@@ -12,7 +12,14 @@ import { notYet, waitFor } from '../wait.js';
 import { staffSeat } from './bench-box.js';
 import { CallLab, CARRIER_HZ, type Party } from './call-lab.js';
 import { largeHospital, largeSeats, type LargeSeat } from './large-hospital.js';
-import { clock, isEverythingInSync, makeTestBox, SITE_NODES, type SiteNodeId } from './test-box.js';
+import {
+  clock,
+  isEverythingInSync,
+  makeTestBox,
+  SITE_NODES,
+  type SiteNodeId,
+  type TestBoxOptions,
+} from './test-box.js';
 
 export const LINE_ADDRESS = '10.79.5.2';
 export const MAIN_NUMBER = '01065129000';
@@ -42,9 +49,13 @@ export class LineSite {
   }
 
   /** @param site Overrides for the site configuration. */
-  static async start(t: Pick<TestContext, 'defer'>, site: object = {}): Promise<LineSite> {
+  static async start(
+    t: Pick<TestContext, 'defer'>,
+    site: object = {},
+    more: TestBoxOptions = {},
+  ): Promise<LineSite> {
     const calls = largeHospital(SEATS, SEATS / 2, { dispatch: { reserve: 0 } });
-    const { box } = makeTestBox({ calls, site, hasDemoLogin: true });
+    const { box } = makeTestBox({ calls, site, hasDemoLogin: true, ...more });
     const lab = await CallLab.start(t, box);
     const namespace = await box.network.connectLine(['site', 'dr']);
     const patients = await UaFarm.start(namespace, clock);
