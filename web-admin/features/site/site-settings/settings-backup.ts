@@ -46,7 +46,13 @@ async function observeSettings(parts: Parts): Promise<Observed> {
     return Object.assign({}, ...(await Promise.all([...hostIds].map(readMachine)))) as Observed;
   };
   const readBucket = async (): Promise<Observed> => {
-    const { settings: s3 } = await Promise.any(archives.all.map(({ ask }) => ask('s3Settings')));
+    // Just after a restore, only this node's recorder has the settings.
+    const results = await Promise.allSettled(archives.all.map(({ ask }) => ask('s3Settings')));
+    const [newest] = results
+      .flatMap((result) => (result.status === 'fulfilled' ? result.value : []))
+      .toSorted((one, other) => other.updatedWallMs - one.updatedWallMs);
+    if (newest === undefined) return { [UNLISTED]: '' };
+    const { settings: s3 } = newest;
     return { recordingStorage: textOf(s3 ? { ...s3, caCertificate: undefined } : undefined) };
   };
   const readTarget = async (): Promise<Observed> => {
