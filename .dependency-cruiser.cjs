@@ -210,7 +210,7 @@ const PACKAGE_ROOMS = [
   {
     package: 'onnxruntime',
     names: 'onnxruntime-node',
-    room: '^(ops/triage/encoder|appliance/speech/engines/whisper-model)[.]ts$',
+    room: '^(ops/triage/encoder|appliance/speech/engines/(whisper-model|voice-models))[.]ts$',
   },
   { package: 'sherpa-onnx', names: 'sherpa-onnx-node', room: '^appliance/speech/engines/' },
   {
@@ -284,7 +284,7 @@ const PACKAGE_ROOMS = [
   {
     package: 'fflate',
     names: 'fflate',
-    room: '^cluster/tabular/|/consents/evidence-bundle[.]ts$',
+    room: '^cluster/tabular/|/consents/evidence-bundle[.]ts$|^ops/speech/obtain-detector[.]ts$',
   },
   { package: 'otpauth', names: 'otpauth', room: '^web-admin/auth/totp[.]ts$' },
   { package: 'tar-stream', names: 'tar-stream', room: RECORDINGS },

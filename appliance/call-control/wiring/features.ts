@@ -23,7 +23,7 @@ import { TriageCases } from '../routing/triage-cases.js';
 import { Triggers } from '../routing/triggers.js';
 import { DemoPhone } from '../speech/demo-phone.js';
 import { CallSpeech } from '../speech/call-speech.js';
-import { listKeywords } from '../speech/keywords.js';
+import { listKeywords } from '../routing/model/list-keywords.js';
 import { Transcripts } from '../transcripts/transcripts.js';
 import type { CallControlOptions, Parts, Later } from './parts.js';
 

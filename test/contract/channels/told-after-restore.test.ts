@@ -86,7 +86,9 @@ spec('what patients are told after a restore', { deadlineMs: 240_000 }, (it) => 
       await step();
       assert.is((await scene.read(id)).state, 'paused');
       if (hisState === 'is down until later') {
-        const refusal = await scene.control(id, 'resume').catch((error: OperatingError) => error.action);
+        const refusal = await scene
+          .control(id, 'resume')
+          .catch((error: unknown) => (error as OperatingError).action);
         assert.match(String(refusal), 'since the restore');
         his.distort = (_code, rows) => rows;
         scene.skip(5 * MINUTE_MS);

@@ -2,7 +2,7 @@
  * Every settings form is saved, and the backup is restored onto bare machines. settings-conflicts.test.ts keeps the list
  * of forms complete, so a new setting fails here until it is restored or named as a to-do.
  */
-/* oxlint-disable typescript/no-unsafe-argument, typescript/no-unsafe-assignment, typescript/no-unsafe-call, typescript/no-unsafe-member-access, typescript/no-unsafe-return -- One table reads the responses of forty routes. */
+/* oxlint-disable typescript/no-unsafe-assignment, typescript/no-unsafe-call, typescript/no-unsafe-member-access, typescript/no-unsafe-return -- One table reads the responses of forty routes. */
 import { readFile, writeFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';

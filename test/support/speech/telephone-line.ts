@@ -1,6 +1,6 @@
 /** Passes audio through a noisy G.711 line, and then through the speech process's detector, recogniser and filter. */
 import { execFileSync } from 'node:child_process';
-import { listKeywords } from '#appliance/call-control/speech/keywords.js';
+import { listKeywords } from '#appliance/call-control/routing/model/list-keywords.js';
 import type { Recogniser } from '#appliance/speech/engines/recogniser.js';
 import { EchoFilter } from '#appliance/speech/model/clean-text.js';
 import { levelOf, TELEPHONE_RATE, upsample } from '#appliance/speech/model/signal.js';

@@ -11,12 +11,7 @@ import type { ChatSettings } from '#cluster/schema/chat.js';
 import { CODE_VALID_MS, drawCode, type CodeRequest } from '../../base/sms-port.js';
 import type { SelfService } from '../../patients/access/self-service.js';
 import type { OneTimeCodes } from '../sms/one-time-codes.js';
-import {
-  countNumerals,
-  findBirthDate,
-  maskNumbers,
-  withArabicDigits,
-} from '#cluster/rules/identity/birth-date.js';
+import { countNumerals, findBirthDate, maskNumbers, withArabicDigits } from '#cluster/base/birth-date.js';
 import { IDENTITY_TEXTS, type IdentityText } from './identity-texts.js';
 
 interface CodeStep {

@@ -1,5 +1,5 @@
 /** Reads the keys and digits that a caller says instead of pressing them. Pure. */
-import { findBirthDate, withArabicDigits } from '../../identity/birth-date.js';
+import { findBirthDate, withArabicDigits } from '../../../base/birth-date.js';
 
 /** The whole reply must name the key. A position such as 第二个 does not, and 二号 may be a day. */
 const KEY =

@@ -22,7 +22,7 @@ function keysOf(
   isOwn: boolean,
 ): Observed {
   const fields = Object.entries(isOwn ? { siteFile, telephonyFile } : {}).flatMap(([name, file]) =>
-    Object.entries(file as Observed).map(([field, text]) => [`${name} ${field}`, text] as const),
+    Object.entries(file).map(([field, text]) => [`${name} ${field}`, text] as const),
   );
   const names = Object.keys(machine) as (keyof typeof machine)[] satisfies SettingName[];
   const own = names.map((name) => [`${name} ${hostId}`, machine[name]] as const);

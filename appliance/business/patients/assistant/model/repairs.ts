@@ -61,7 +61,7 @@ function findWithdrawal({ state, heard, world }: Turn): Transition | undefined {
 function findNewSearch(turn: Turn): Transition | undefined {
   const { state, heard } = turn;
   const isNew = (heard.understanding.asksDays ?? heard.newPlaces) !== undefined;
-  return isNew && isChange(state.task?.intent) && state.task !== undefined
+  return isNew && state.task !== undefined && isChange(state.task.intent)
     ? pursue(turn, state.task)
     : undefined;
 }

@@ -1,4 +1,4 @@
-import { findBirthDate, maskNumbers } from '#cluster/rules/identity/birth-date.js';
+import { findBirthDate, maskNumbers } from '#cluster/base/birth-date.js';
 import { ChatIdentity, maskProof } from '#appliance/business/channels/chat/chat-identity.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { assert, spec } from '#test/support/spec.js';

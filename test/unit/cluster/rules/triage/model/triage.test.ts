@@ -1,5 +1,5 @@
 import { Converter } from 'opencc-js';
-import { listKeywords } from '#appliance/call-control/speech/keywords.js';
+import { listKeywords } from '#appliance/call-control/routing/model/list-keywords.js';
 import { EMERGENCY_PHRASES } from '#cluster/rules/triage/model/default-phrases.js';
 import { TRAINING_SENTENCES } from '#cluster/rules/triage/model/training/index.js';
 import type { TriageCategory, TriagePolicy, Verdict } from '#cluster/rules/triage/model/triage-types.js';

@@ -1,5 +1,5 @@
 /** Reads and masks the dates of birth and other numbers that patients type or dictate. Pure. */
-import { findDate, plainText } from '../../base/written-text.js';
+import { findDate, plainText } from './written-text.js';
 
 /** The ways to write each digit: plain, as on a cheque, as dictated, and in English. */
 const NUMERALS = [

@@ -1,6 +1,6 @@
 /** The phrases for which the recogniser listens a second time. Pure. */
 import { EMERGENCY_PHRASES } from '#cluster/rules/triage/model/default-phrases.js';
-import type { KeywordRule } from '../routing/model/routing-types.js';
+import type { KeywordRule } from './routing-types.js';
 
 /** 腹痛 is here so that it does not become 胸痛. */
 const SYMPTOMS = ['胸痛', '昏迷', '抽搐', '呼吸困难', '腹痛'];
