@@ -150,6 +150,20 @@ spec('an SMS that does not arrive', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal([await listAlarms(scene.site.b), (await scene.read(id)).smsProblem], [[], null]);
   });
 
+  it('raises the alarm for a few refusals, however many messages have arrived before them', async (t) => {
+    const { scene, provider, id, startWallMs, report, pass } = await openReminders(t, 15);
+    await scene.until(id, { sent: 15 });
+    for (let serial = 1; serial <= 15; serial += 1) await report(serial, 'OK');
+    provider.code = 'isv.SMS_TEMPLATE_ILLEGAL';
+    for (let index = 16; index <= 20; index += 1) await scene.book(index, startWallMs);
+    await scene.catchUp();
+    await scene.until(id, { delivered: 15, queued: 5 });
+    await pass(0);
+    await pass(3 * MINUTE_MS);
+    assert.equal(await listAlarms(scene.site.b), ['smsNotArriving 5/20: isv.SMS_TEMPLATE_ILLEGAL']);
+    assert.is((await scene.site.b.panel('status')).sms!.health, 'degraded');
+  });
+
   for (const kind of ['refusal', 'receipt'] as const)
     it(`is checked again after a ${kind}: for a cancellation, an opt-out and the quiet hours`, async (t) => {
       const isRefusal = kind === 'refusal';

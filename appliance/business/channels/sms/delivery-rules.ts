@@ -74,9 +74,11 @@ export function findDeliveryFault(outcomes: readonly Outcome[]): DeliveryFault |
   const missing = outcomes.filter(({ result }) => result !== 'arrived');
   if (outcomes.slice(0, RECOVERED_AFTER).every(({ result }) => result === 'arrived')) return undefined;
   const isMany = missing.length >= MISSING_MIN && missing.length >= MISSING_SHARE_MIN * outcomes.length;
+  const refused = missing.filter(({ result }) => result === 'refused');
   // A small site may have only one or two messages, all of which the provider refuses.
-  const isAll = missing.length === outcomes.length && missing.some(({ result }) => result === 'refused');
-  if (!isMany && !isAll) return undefined;
+  const isAll = missing.length === outcomes.length && refused.length > 0;
+  // A dead number is not retried, so refusals need no share. The messages from before an outage would hide it.
+  if (!isMany && !isAll && refused.length < MISSING_MIN) return undefined;
   const problems = missing.map(({ problem }) => problem ?? 'noReceipt');
   const countOf = (problem: string): number => problems.filter((one) => one === problem).length;
   const problem = problems.reduce((most, one) => (countOf(one) > countOf(most) ? one : most));

@@ -49,6 +49,8 @@ cases(
     ['is on if the only message is refused', 'r', '1 1 sign'],
     ['is on if the others are missing too', 'rx', '2 2 sign'],
     ['is off if another has arrived', 'r.', ''],
+    ['is on if five are refused after a good day', 'rrrrr'.padEnd(50, '.'), '5 50 sign'],
+    ['is off if the fifth is a dead number', 'rrrrx'.padEnd(50, '.'), ''],
     ['names the most frequent cause', 'rx???x', '6 6 noReceipt'],
     ['stays on after nine have arrived', '.........xxxxxxxxx', '9 18 MK:0001'],
     ['ends after ten', '..........xxxxxxxxx', ''],
