@@ -241,6 +241,21 @@ spec('a polled HIS', { deadlineMs: 90_000 }, (it, before) => {
     assert.equal([await states(...faults.unreadable), await states()], ['booked missing', 'booked true']);
   });
 
+  it('keeps the time at which a doubled row was first seen, however often the card is opened', async (t) => {
+    const { site, his, panel } = await open(t);
+    his.patients = [P1];
+    const [row] = site.book(1, { patientId: 'P1' });
+    his.appointments.push({ ...row!, status: 'cancelled' });
+    const readDoubt = async () => {
+      site.skip(60_000);
+      const [card] = (await panel('patientCards', { number: P1.phones, refresh: true })).cards;
+      return card!.appointments[0]!.doubt;
+    };
+    const first = await readDoubt();
+    assert.is(first?.reason, 'doubled');
+    assert.equal(await readDoubt(), first);
+  });
+
   it("confirms a file's appointment, and does not undo a cancellation made during its answer", async (t) => {
     const { site, his } = await open(t);
     const writer = new IndexWriter({ ...site.b.admin, nodeId: 'b' }, partsOf(site).keys, () => []);

@@ -30,7 +30,7 @@ import type { IndexIngest } from './index-ingest.js';
 import type { IndexKeys } from './index-keys.js';
 import { IndexReader, type IndexedItem, type IndexedPatient } from './index-reader.js';
 import type { IndexWriter, ItemKind } from './index-writer.js';
-import { compareOwnList, isPending } from './stored-status.js';
+import { compareOwnList, isPending, unconfirmed } from './stored-status.js';
 
 export interface FoundPatients {
   readonly patients: readonly IndexedPatient[];
@@ -70,6 +70,18 @@ const POLLS: Readonly<Partial<Record<OperationName, OperationName>>> = {
 /** Bounds one transaction, whatever the HIS returns. */
 const RESULTS_MAX = 200;
 const POLLED = "SELECT ref FROM his_polled WHERE ref IN (SELECT value FROM json_each(?)) AND digest <> ''";
+
+/** A doubled row is stored with its doubt. Its own status would end the doubt, which would then begin anew at each query. */
+function applyDoubts(events: readonly ItemEvent[], doubts: readonly ItemEvent[]): readonly ItemEvent[] {
+  const isDoubted = (id: string): boolean =>
+    doubts.some((one) => one.kind === 'appointment' && one.appointment.id === id);
+  const listed = events.map((event) =>
+    event.kind === 'appointment' && isDoubted(event.appointment.id)
+      ? { ...event, appointment: { ...event.appointment, ...unconfirmed('doubled') } }
+      : event,
+  );
+  return [...listed, ...doubts];
+}
 
 /** @param isOnlySource No feed knows more than the answer, so a doctor or a room that it lacks has been removed. */
 function findList(adapter: HisAdapter, kind: ItemKind, isOnlySource: boolean): List | undefined {
@@ -256,7 +268,7 @@ export class PatientDirectory {
         const statements = writer.planListEnd(kind, indexed.ref, askedWallMs, removed);
         await ingest.submit({
           interfaceId: link.config.id,
-          events: [...events, ...doubts],
+          events: applyDoubts(events, doubts),
           isCurrent: true,
           askedWallMs,
           statements,
