@@ -177,6 +177,7 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
     });
     await scene.catchUp();
     await see('Change withheld: 1');
+    await see('4 / 7');
     const { config } = (await a.panel('interfaces')).interfaces[0]!;
     await a.panel('putInterface', { config: { ...config, isEnabled: false }, by: 'test' });
     await see('No HIS interface polls or receives');

@@ -19,17 +19,17 @@ export function countOf(
 
 export const isPending = ({ state }: Count): boolean => ['waiting', 'queued', 'sent'].includes(state);
 
+/** A held or withheld recipient has a final state, but still waits for a person. */
+const isOpen = (count: Count): boolean =>
+  isPending(count) || count.result === 'held' || count.result === 'withheld';
+
 export function StateTag({ campaign }: { readonly campaign: CampaignProgress }): ReactNode {
   const t = useTexts();
   const { state, isQuiet } = campaign;
   if (state === 'running' && campaign.obstacle !== null)
     return <Tag color="red">{t('campaign.blocked')}</Tag>;
   if (campaign.smsProblem !== null) return <Tag color="red">{t('smsHealth.degraded')}</Tag>;
-  const openCount = countOf(
-    campaign,
-    (count) => isPending(count) || count.result === 'held' || count.result === 'withheld',
-  );
-  if (state === 'running' && countOf(campaign) > 0 && openCount === 0)
+  if (state === 'running' && countOf(campaign) > 0 && countOf(campaign, isOpen) === 0)
     return (
       <Tag color="green" title={t('campaign.upToDateHelp')}>
         {t('campaign.upToDate')}
@@ -45,7 +45,7 @@ export function StateTag({ campaign }: { readonly campaign: CampaignProgress }):
 export function ProgressBar({ campaign }: { readonly campaign: CampaignProgress }): ReactNode {
   const t = useTexts();
   const total = countOf(campaign);
-  const done = total - countOf(campaign, isPending);
+  const done = total - countOf(campaign, isOpen);
   return (
     <Progress
       size="small"
