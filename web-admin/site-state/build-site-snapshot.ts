@@ -23,6 +23,7 @@ import type { NodeSnapshot } from './node-snapshot.js';
 import {
   describeService,
   featureAlarms,
+  mergeSharedAlarms,
   reportedAlarms,
   serviceAlarms,
   type WatchedService,
@@ -475,8 +476,10 @@ function reportedAlarmsOf(input: SnapshotInput, nodes: readonly SnapshotNode[]):
   const { seen, services = [], nowWallMs } = input;
   const snapshots = [...seen.values()].flatMap(({ snapshot, isAnswering }) => (isAnswering ? snapshot : []));
   return [
-    ...snapshots.flatMap(({ nodeId, control }) =>
-      reportedAlarms('calls', nodeId, control?.status.alarms ?? []),
+    ...mergeSharedAlarms(
+      snapshots.flatMap(({ nodeId, control }) =>
+        reportedAlarms('calls', nodeId, control?.status.alarms ?? []),
+      ),
     ),
     ...services.flatMap((one) => serviceAlarms(one, findHostUpSince(one, nodes, seen), nowWallMs)),
     ...featureAlarms(snapshots.flatMap(({ alarms }) => alarms)),

@@ -31,6 +31,13 @@ const CRITICAL: ReadonlySet<string> = new Set([
   'calls.recorderUnreachable',
 ]);
 
+/** The nodes of a pair tell each other of these, so both report the same problem. */
+const SHARED: ReadonlySet<string> = new Set([
+  'calls.externalLoops',
+  'calls.externalMayLoop',
+  'calls.forwardLoops',
+]);
+
 export function watchedServices(archives: Archives, vaults: Vaults): readonly WatchedService[] {
   return [
     ...archives.all.map((one) => ({ ...one, name: 'recorder' as const })),
@@ -63,6 +70,16 @@ export function reportedAlarms(
       params: { node: hostId, detail },
     };
   });
+}
+
+/** Keeps one node's alarm of a problem that several report. Every panel picks the same one. */
+export function mergeSharedAlarms(alarms: readonly Alarm[]): readonly Alarm[] {
+  const isRepeat = ({ alarmId, code, params }: Alarm): boolean =>
+    SHARED.has(code) &&
+    alarms.some(
+      (one) => one.code === code && one.params['detail'] === params['detail'] && one.alarmId < alarmId,
+    );
+  return alarms.filter((alarm) => !isRepeat(alarm));
 }
 
 /**

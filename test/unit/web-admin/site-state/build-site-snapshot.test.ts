@@ -369,6 +369,25 @@ spec('site snapshot', (it) => {
     assert.equal(decideReadOnly(isolatedSince(NOW - 10_000)), { code: 'isolated', nodes: ['a'] });
   });
 
+  it('lists a forwarding loop that both nodes know once, and other reported alarms for each node', () => {
+    const reporting = (nodeId: string, forwarded: string): NodeSnapshot => {
+      const alarms = [
+        { code: 'externalLoops', detail: '…0077' },
+        { code: 'forwardLoops', detail: forwarded },
+        { code: 'notRecorded', detail: '' },
+      ];
+      return snapshot(nodeId, { control: control({ status: { ...control().status, alarms } }) });
+    };
+    const { alarms } = siteSnapshot([reporting('b', '…0002'), reporting('a', '…0001'), snapshot('d')]);
+    assert.equal(alarms.map(({ alarmId }) => alarmId).toSorted(), [
+      'calls.externalLoops a',
+      'calls.forwardLoops a',
+      'calls.forwardLoops b',
+      'calls.notRecorded a',
+      'calls.notRecorded b',
+    ]);
+  });
+
   it('raises alarms before a disk fills up or a certificate expires', () => {
     const machine = {
       disk: { usedPercent: 96, freeBytes: 1e9 },
