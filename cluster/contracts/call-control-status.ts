@@ -139,6 +139,8 @@ export interface ControlEntry {
     readonly reason: 'requested' | 'lost' | 'abandoned';
     /** The emergency caller could not be reached or must not be dialled, and no more attempts are made. */
     readonly isGivenUp?: true;
+    /** The emergency has had a conversation that may have been cut, and is dialled once. */
+    readonly isLast?: true;
     readonly ofCallId?: string;
   };
 }

@@ -289,6 +289,8 @@ function callbacksOf(node: string, queued: Iterable<Queued>): readonly SnapshotC
   return [...queued].flatMap(({ entry, position }) => {
     const { callId, departmentId, priority, arrivedWallMs, offer, emergency, callback, mediaNode } = entry;
     if (callback === undefined || mediaNode !== node) return [];
+    // Each attempt renews the emergency mark, so a wait counts from the arrival. A conversation was no wait.
+    const sinceWallMs = callback.isLast === true ? (emergency?.sinceWallMs ?? arrivedWallMs) : arrivedWallMs;
     return [
       {
         callId,
@@ -303,15 +305,12 @@ function callbacksOf(node: string, queued: Iterable<Queued>): readonly SnapshotC
         caller: partyOf({ kind: 'trunk', ...callback }),
         other: null,
         openedWallMs: arrivedWallMs,
-        waitingSinceWallMs: callback.isGivenUp === true ? null : arrivedWallMs,
+        waitingSinceWallMs: callback.isGivenUp === true ? null : sinceWallMs,
         position,
         isMoved: false,
         ringingSeatIds: offer?.seatIds ?? [],
-        // Use the arrival time, because each callback attempt renews the emergency mark.
         emergency:
-          emergency === undefined
-            ? null
-            : { trigger: emergency.trigger, sinceWallMs: arrivedWallMs, isExternal: false },
+          emergency === undefined ? null : { trigger: emergency.trigger, sinceWallMs, isExternal: false },
       },
     ];
   });

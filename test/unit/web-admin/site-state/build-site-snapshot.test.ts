@@ -483,6 +483,15 @@ spec('site snapshot', (it) => {
     assert.is(decideLight(shown).severity, 'emergency');
   });
 
+  it('does not count the conversation before a cut as waiting', () => {
+    const codesAfter = (waitedMs: number) => {
+      const emergency = { sinceWallMs: NOW - waitedMs, trigger: 'lost', isExternalRinging: false };
+      const cut = calledBack('k', 'lost', { emergency, arrivedWallMs: NOW - 300_000 });
+      return codes(withCallbacks({ ...cut, callback: { ...cut.callback, isLast: true } }));
+    };
+    assert.equal([codesAfter(1000), codesAfter(11_000)], [[], ['emergencyWaiting']]);
+  });
+
   it('reports the callback to an abandoned emergency after a minute, apart from waiting callers', () => {
     const emergency = { sinceWallMs: NOW, trigger: 'number', isExternalRinging: false };
     const codesAfter = (waitedMs: number) =>
