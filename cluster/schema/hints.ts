@@ -816,6 +816,6 @@ export const configHints = defineHints('config', {
   },
   groupRole: {
     en: 'Use {roles}; a duty manager must have a local account.',
-    zh: '请从以下角色中选择：{roles}；值班经理必须使用本地账号。',
+    zh: '请从以下角色中选择：{roles}；值班主任必须使用本地账号。',
   },
 });

@@ -13,6 +13,7 @@ const SYNONYMS = {
   虚拟IP: /(?:服务|业务|虚拟|浮动)地址|(?:服务|浮动) ?IP|虚拟 IP/g,
   坐席: /座席/g,
   账号: /帐[号户]/g,
+  值班主任: /值班经理/g,
 };
 
 /** Words that have a meaning of their own, and so are wrong only in a text whose key or English has the term. */

@@ -73,7 +73,7 @@ export const messages = {
   },
   'campaign.withheldForOthers': {
     en: 'Notices of changed or cancelled appointments that wait: {count}. These patients have not been told. Ask a duty manager to send or discard the notices. A supervisor can do so only for a campaign of their own department.',
-    zh: '有 {count} 条预约变更或取消通知等待处理，患者尚未收到。请联系值班经理发送或放弃这些通知。主管只能处理本科室的任务。',
+    zh: '有 {count} 条预约变更或取消通知等待处理，患者尚未收到。请联系值班主任发送或放弃这些通知。主管只能处理本科室的任务。',
   },
   'campaign.discardWithheld': { en: 'Discard the changes', zh: '放弃变更通知' },
   'campaign.discardWithheldSure': {
@@ -96,7 +96,7 @@ export const messages = {
   },
   'alarm.business.campaignNoticesWithheld.next': {
     en: 'The patients have not been told. Have a duty manager open the campaign under “Reminders”, and send or discard the notices.',
-    zh: '患者尚未收到通知。请值班经理打开相应的就诊提醒任务，发送或放弃这些通知。',
+    zh: '患者尚未收到通知。请值班主任打开相应的就诊提醒任务，发送或放弃这些通知。',
   },
   'campaign.withheldTodo': {
     en: 'Campaigns with changed appointments that the patients have not been told of',

@@ -84,7 +84,7 @@ export const messages = {
   },
   'alarm.business.clinicSessionStopped.next': {
     en: 'Its patients may still come. Have a duty manager open “Clinic cancellations”, and notify them or close the question.',
-    zh: '患者可能仍会到院。请值班经理打开“停诊通知”，通知患者或确认并未停诊。',
+    zh: '患者可能仍会到院。请值班主任打开“停诊通知”，通知患者或确认并未停诊。',
   },
   'clinic.all': { en: 'All', zh: '全部' },
   'clinic.markInformed': { en: 'Mark as informed', zh: '标记为已告知' },
