@@ -91,8 +91,8 @@ export const messages = {
   'withholding.deleted': { en: 'The HIS has deleted the row', zh: 'HIS 删除了该记录' },
   'withholding.mass': { en: 'Many appointments changed at once', zh: '大量预约同时变更' },
   'alarm.business.campaignNoticesWithheld': {
-    en: 'Node {node} is withholding notices of changed or cancelled appointments',
-    zh: '节点 {node} 暂缓了预约变更或取消通知',
+    en: 'Notices of changed or cancelled appointments are withheld',
+    zh: '预约变更或取消通知已暂缓',
   },
   'alarm.business.campaignNoticesWithheld.next': {
     en: 'The patients have not been told. Have a duty manager open the campaign under “Reminders”, and send or discard the notices.',

@@ -79,8 +79,8 @@ export const messages = {
     zh: '尚未收到提醒的患者将不会收到通知。确定关闭？',
   },
   'alarm.business.clinicSessionStopped': {
-    en: 'Node {node} has found a session that the HIS may have stopped',
-    zh: '节点 {node} 发现 HIS 中疑似停诊的门诊',
+    en: 'The HIS may have stopped a session',
+    zh: 'HIS 中有门诊疑似停诊',
   },
   'alarm.business.clinicSessionStopped.next': {
     en: 'Its patients may still come. Have a duty manager open “Clinic cancellations”, and notify them or close the question.',

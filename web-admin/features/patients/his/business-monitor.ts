@@ -6,8 +6,10 @@ import type { BusinessStatus } from '#cluster/contracts/business.js';
 const MISSED_POLLS_MAX = 3;
 /** Every node reports these alike, so they are listed once. */
 const SITE_WIDE: readonly string[] = [
+  'campaignNoticesWithheld',
   'chatCodeBudget',
   'chatCodeSource',
+  'clinicSessionStopped',
   'codeGuessing',
   'codeGuessingSite',
   'hisBacklog',

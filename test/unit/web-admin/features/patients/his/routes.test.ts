@@ -99,6 +99,21 @@ spec('the business monitor', (it) => {
     isUp = false;
     assert.equal([await poll(3), await poll(1)], [raised, []]);
   });
+
+  it('names no node for withheld notices and stopped sessions, so that a pair lists each once', async () => {
+    const alarms = ['campaignNoticesWithheld', 'clinicSessionStopped'].map((code) => ({ code, detail: 'x' }));
+    const monitor = new BusinessMonitor('a', async () => ({
+      nodeId: 'a',
+      interfaces: [],
+      patientCount: 0,
+      alarms,
+    }));
+    await monitor.poll();
+    assert.equal(
+      monitor.alarms().map(({ params }) => params),
+      [{ detail: 'x' }, { detail: 'x' }],
+    );
+  });
 });
 
 spec('the interface check of an upgrade', (it) => {
