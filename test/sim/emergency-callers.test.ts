@@ -49,6 +49,8 @@ interface Owed {
   readonly entry: 'closed' | 'toDo' | 'critical';
   /** Whether the entries of the caller's earlier calls may still be open, or even critical. */
   readonly earlier: 'closed' | 'toDo' | 'critical';
+  /** The nuisance calls since that call. Their entries are closed, and follow its entry. */
+  readonly nuisances?: number;
 }
 
 function expectAfter({ isAnswered, talkMs, isHeld, cause, word }: Contact, before?: Owed): Owed {
@@ -61,6 +63,11 @@ function expectAfter({ isAnswered, talkMs, isHeld, cause, word }: Contact, befor
   }
   if (!hasTalked) return { ...before, callbacks: before.callbacks - 1 };
   return { callbacks: Number(isCut && before.earlier === 'critical'), entry: 'toDo', earlier: 'toDo' };
+}
+
+/** "Nuisance" on an incoming call closes that call alone. What was owed to the number before it still is. */
+function expectSpared(before: Owed): Owed {
+  return { ...before, nuisances: (before.nuisances ?? 0) + 1 };
 }
 
 async function talk(site: NightShift, agent: ModelLeg, patient: ModelLeg, contact: Contact): Promise<void> {
@@ -124,20 +131,28 @@ async function play(rng: Rng, store: StorePort): Promise<string | undefined> {
     await (dials ? callIn(site, contact) : callBack(site, contact)).catch((cause: unknown) => {
       throw new Error(`${String(cause)} in ${JSON.stringify(story)}`);
     });
-    owed = expectAfter(contact, dials ? undefined : owed);
+    const isNuisance = dials && contact.isAnswered && ['##', '993'].includes(contact.word);
+    const spared = isNuisance ? owed : undefined;
+    const nuisances = dials ? 0 : (owed?.nuisances ?? 0);
+    owed = spared ? expectSpared(spared) : { ...expectAfter(contact, dials ? undefined : owed), nuisances };
     await site.clock.advance(1000);
-    const entries = await readEntries(site, store);
+    const all = await readEntries(site, store);
+    const entries = all.slice(0, all.length - (owed.nuisances ?? 0));
+    // A code comes after the hang-up, when the conversation has already lowered the earlier alarms.
+    if (spared && contact.word === '993' && contact.talkMs >= 5000 && owed.entry === 'critical')
+      owed = { ...owed, entry: 'toDo' };
     const worstEarlier = Math.max(0, ...entries.slice(0, -1).map((one) => ranks.indexOf(one)));
     const waiting = site.callbacks.filter(({ isGivenUp }) => isGivenUp !== true).length;
     // Each entry raises at most one alarm, so no copy of a call may have one.
     const isRight =
-      entries.length === calls &&
+      all.length === calls &&
+      all.slice(entries.length).every((one) => one === 'closed') &&
       site.channels === 0 &&
       (forward !== undefined || !site.loopAlarms.some((code) => code.startsWith('external'))) &&
       waiting === Math.min(1, owed.callbacks) &&
       entries.at(-1) === owed.entry &&
       worstEarlier <= ranks.indexOf(owed.earlier);
-    if (!isRight) return JSON.stringify({ owed, waiting, entries, channels: site.channels, story });
+    if (!isRight) return JSON.stringify({ owed, waiting, all, channels: site.channels, story });
   }
   return undefined;
 }

@@ -117,6 +117,8 @@ const RESTORED_AGE_MS_MAX = 10 * DAY_MS;
 const GIVEN_UP = { dueWallMs: Number.MAX_SAFE_INTEGER, isGivenUp: true } as const;
 /** Higher than any priority in the routing configuration, so that dropped calls are called back first. */
 const LOST_PRIORITY = 1_000_000;
+/** Far more than the calls that are live or that a seat can still speak of. */
+const DISPLACED_MAX = 1000;
 
 export function numberOf(call: CallState): string {
   const { party } = call.caller;
@@ -137,6 +139,8 @@ export class CallbackService implements LegOwner {
   readonly #rings = new Map<string, Ring>();
   /** Entry IDs that this process has recorded (a few hundred per day). The store's rows for them may be stale. */
   readonly #recorded = new Set<string>();
+  /** The emergency callback that a later call from its number has cancelled, keyed by that call's ID, oldest first. */
+  readonly #displaced = new Map<string, Omit<PendingCallback, 'entryId'>>();
 
   constructor(options: CallbackServiceOptions) {
     this.#options = options;
@@ -212,13 +216,51 @@ export class CallbackService implements LegOwner {
    */
   inheritPosition(state: CallState, queuePosition: QueuePosition, called?: CallbackRequest): QueuePosition {
     const number = numberOf(state);
-    return number === '' ? queuePosition : this.#mergePositions(queuePosition, number, called);
+    if (number === '') return queuePosition;
+    this.#noteDisplaced(state, called);
+    return this.#mergePositions(queuePosition, number, called);
+  }
+
+  /** Queues the emergency callback again that this call has cancelled, with the attempts that it had left. */
+  reinstate(callId: string): void {
+    const kept = this.#displaced.get(callId);
+    this.#displaced.delete(callId);
+    if (kept !== undefined && !this.awaitsEmergency(kept.callback.number))
+      this.#add(this.#options.nextCallId(), kept.queuePosition, kept.callback);
+  }
+
+  /** @param id A call whose emergency is closed. Neither its own callback nor one that it has cancelled can be reinstated. */
+  forgetDisplaced(id: string): void {
+    for (const [callId, { callback }] of this.#displaced)
+      if (callId === id || callback.ofCallId === id) this.#displaced.delete(callId);
+  }
+
+  #noteDisplaced(call: CallState, called?: CallbackRequest): void {
+    const { callId, homeNodeId } = call;
+    const { queue, clock } = this.#options;
+    for (const entry of Object.values(queue.state.entries)) {
+      const { callback, emergency, departmentId, priority, skills, arrivedWallMs } = entry;
+      if (callback === undefined || emergency === undefined || !this.#isSame(callback, numberOf(call)))
+        continue;
+      const queuePosition = { departmentId, priority, skills, arrivedWallMs, trigger: emergency.trigger };
+      this.#displaced.set(callId, { queuePosition, callback: { ...callback, homeNodeId } });
+    }
+    if (called?.queuePosition.trigger !== undefined) {
+      const { queuePosition, number, trunkId, reason, ofCallId, isLast } = called;
+      // The attempt was cancelled before anyone could answer, so it does not count.
+      const attempts = Math.max(0, called.attempts - 1);
+      const callback = { number, trunkId, reason, ofCallId, homeNodeId, attempts, dueWallMs: clock.wallMs() };
+      this.#displaced.set(callId, { queuePosition, callback: { ...callback, ...(isLast && { isLast }) } });
+    }
+    const [oldestId = ''] = this.#displaced.keys();
+    if (this.#displaced.size > DISPLACED_MAX) this.#displaced.delete(oldestId);
   }
 
   /** Cancels pending callbacks to a caller who is now connected, after either calling again or being called back. */
   onAnswered(state: CallState): void {
     const number = state.callback?.number ?? (state.direction === 'inbound' ? numberOf(state) : '');
     if (number === '') return;
+    if (state.callback === undefined) this.#noteDisplaced(state);
     this.onOver(number);
     this.#options.publishCallbackOver(number);
   }

@@ -7,6 +7,7 @@ import type { AuditEntry } from '#cluster/contracts/audit.js';
 import { isAgentWord, listWordCodes, type AgentWord } from '#cluster/schema/emergencies.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
 import type { Acd } from '../acd/acd.js';
+import type { QueueEntry } from '../acd/model/queue-entry.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallbackService } from '../callbacks/callback-service.js';
 import type { CallEventMap, CallEvents } from '../calls/call-events.js';
@@ -25,7 +26,7 @@ export interface EmergencyClosingOptions {
   readonly events: CallEvents;
   readonly calls: Pick<CallRegistry, 'sessions'>;
   readonly acd: Pick<Acd, 'state'>;
-  readonly callbacks: Pick<CallbackService, 'giveUp'>;
+  readonly callbacks: Pick<CallbackService, 'giveUp' | 'reinstate' | 'forgetDisplaced'>;
   readonly seats: Pick<SeatRegistry, 'agentOf' | 'findLastCallId'>;
   readonly triggers: Pick<Triggers, 'undo'>;
   readonly feed: Pick<EmergencyFeed, 'close' | 'findEnded'>;
@@ -61,16 +62,32 @@ export class EmergencyClosing {
   readonly #options: EmergencyClosingOptions;
   /** The helper's latest keys since the last word, and the time of the last one. */
   readonly #pressed = new WeakMap<CallSession, { readonly keys: string; readonly atMs: number }>();
+  /** For each seat, the emergencies that have rung there since it answered `lastCallId`. Two are enough to tell a doubt. */
+  readonly #rung = new Map<string, { readonly lastCallId: string; readonly ids: readonly string[] }>();
   #wordsAudited = 0;
 
   constructor(options: EmergencyClosingOptions) {
     this.#options = options;
     options.events.on('dtmf', this.#onDigit.bind(this));
     // A word can lapse while the call lasts, so the other node is told only at its end.
-    options.events.on('ended', ({ call: { origin, word } }) => {
-      if (origin !== undefined && word !== undefined && isAgentWord(word.kind))
-        options.tellOrigin(origin, word.kind);
+    options.events.on('ended', ({ call: { callId, origin, word } }) => {
+      if (word === undefined || !isAgentWord(word.kind)) return;
+      if (word.kind === 'nuisance') options.callbacks.reinstate(callId);
+      else options.callbacks.forgetDisplaced(callId);
+      if (origin !== undefined) options.tellOrigin(origin, word.kind);
     });
+    // A transferred emergency rings without the queue.
+    options.events.on('stateChanged', ({ call }) => {
+      if (!isUrgent(call)) return;
+      for (const { target } of Object.values(call.ringing))
+        if (target.kind === 'seat') this.#noteRing(target.seatId, call.callback?.ofCallId ?? call.callId);
+    });
+  }
+
+  /** Notes the seats that ring for a queue entry of either node. */
+  onQueueEntry({ callId, callback, emergency, offer }: QueueEntry): void {
+    if (emergency === undefined) return;
+    for (const seatId of offer?.seatIds ?? []) this.#noteRing(seatId, callback?.ofCallId ?? callId);
   }
 
   /**
@@ -80,6 +97,11 @@ export class EmergencyClosing {
    * @returns Whether anything was closed.
    */
   close(id: string, endsCall: boolean): boolean {
+    this.#options.callbacks.forgetDisplaced(id);
+    return this.#stop(id, endsCall);
+  }
+
+  #stop(id: string, endsCall: boolean): boolean {
     const { acd, callbacks, isExpected } = this.#options;
     let isClosed = false;
     for (const { callId, callback, emergency } of Object.values(acd.state.entries))
@@ -91,7 +113,8 @@ export class EmergencyClosing {
   }
 
   /**
-   * Applies a disposition code to the emergency that the seat has, or has had last.
+   * Applies a disposition code to the emergency that the seat has, or has had last. If another emergency has rung there since,
+   * the code may mean either, and is refused.
    * @returns The prompt for the agent, or undefined if the code is no word. After `noCall` the partner is asked.
    */
   enterCode(seatId: string, code: string): 'dispositionOk' | 'noCall' | undefined {
@@ -100,10 +123,11 @@ export class EmergencyClosing {
     if (kind === undefined) return undefined;
     const word = { kind, by: { kind: 'seat', seatId } } as const;
     const lastCallId = seats.findLastCallId(seatId) ?? '';
-    const call =
-      [...calls.sessions.values()].find(({ state }) =>
-        listHelperLegs(state).some((leg) => isAtSeat(leg, seatId)),
-      ) ?? calls.sessions.get(lastCallId);
+    const current = [...calls.sessions.values()].find(({ state }) =>
+      listHelperLegs(state).some((leg) => isAtSeat(leg, seatId)),
+    );
+    if (current === undefined && this.#hasOtherRung(seatId, lastCallId)) return 'noCall';
+    const call = current ?? calls.sessions.get(lastCallId);
     if (call === undefined) return this.#sayAfterCall(lastCallId, word) ? 'dispositionOk' : 'noCall';
     if (!this.#hasSay(call.state, seatId) || isExpected(call.state.callId)) return 'noCall';
     this.#say(call, word);
@@ -113,6 +137,27 @@ export class EmergencyClosing {
   /** @returns false if the call has not ended here yet, or is unknown. */
   onWordOfOtherNode(callId: string, kind: AgentWord): boolean {
     return !this.#options.calls.sessions.has(callId) && this.#sayAfterCall(callId, { kind });
+  }
+
+  #listRung(seatId: string, lastCallId: string): readonly string[] {
+    const rung = this.#rung.get(seatId);
+    return rung?.lastCallId === lastCallId ? rung.ids : [];
+  }
+
+  #noteRing(seatId: string, id: string): void {
+    const lastCallId = this.#options.seats.findLastCallId(seatId) ?? '';
+    const ids = [...new Set([...this.#listRung(seatId, lastCallId), id])].slice(0, 2);
+    this.#rung.set(seatId, { lastCallId, ids });
+  }
+
+  /** The last call's own callback is the same emergency, and so is its caller who rings again. */
+  #hasOtherRung(seatId: string, lastCallId: string): boolean {
+    const { calls, feed } = this.#options;
+    const ownId =
+      calls.sessions.get(lastCallId)?.state.callback?.ofCallId ??
+      feed.findEnded(lastCallId)?.report.entry.id ??
+      lastCallId;
+    return this.#listRung(seatId, lastCallId).some((id) => id !== ownId);
   }
 
   /** The agent may have hung up on a caller who is now ringing again. Once a colleague has the caller, the word is the colleague's. */
@@ -138,7 +183,7 @@ export class EmergencyClosing {
   }
 
   #sayAfterCall(callId: string, word: Word): boolean {
-    const { acd, feed, tellOrigin } = this.#options;
+    const { acd, callbacks, feed, tellOrigin } = this.#options;
     const ended = feed.findEnded(callId);
     if (ended === undefined) return false;
     const { id } = ended.report.entry;
@@ -149,7 +194,9 @@ export class EmergencyClosing {
     if (isAtPartner || isOnTheLine) return false;
     // The first outcome stays, so the word must be reported before the end of a callback that is being dialled.
     feed.close(ended, word);
-    this.close(id, false);
+    this.#stop(id, false);
+    if (word.kind === 'nuisance') callbacks.reinstate(callId);
+    callbacks.forgetDisplaced(id);
     this.#audit(callId, word);
     if (ended.origin !== undefined) tellOrigin(ended.origin, word.kind);
     return true;

@@ -40,6 +40,12 @@ type Report = EmergencyReport<NewEmergency>;
 export interface EndedEmergency {
   readonly report: Report;
   readonly origin?: CallOrigin | undefined;
+  readonly isCallback?: boolean;
+}
+
+/** Anyone can present a number, so a nuisance caller says nothing about its other calls, unless Wardline has dialled it. */
+function coversNumber({ kind }: CallOutcome, isCallback = false): boolean {
+  return kind !== 'nuisance' || isCallback;
 }
 
 function outcomeOf({ kind }: CallOutcome): EmergencyOutcome {
@@ -108,8 +114,9 @@ export class EmergencyFeed {
   }
 
   /** @param ended From `findEnded`. */
-  close({ report }: EndedEmergency, word: CallOutcome): void {
-    this.#options.report({ ...report, closing: this.#closingOf(word) });
+  close({ report, isCallback }: EndedEmergency, word: CallOutcome): void {
+    const covered = coversNumber(word, isCallback) ? report : { entry: report.entry };
+    this.#options.report({ ...covered, closing: this.#closingOf(word) });
   }
 
   #follow(call: CallState): void {
@@ -122,7 +129,11 @@ export class EmergencyFeed {
     }
     const entry = (next ?? last)?.entry;
     if (name !== 'ended' || entry === undefined || (answeredWallMs ?? callback) === undefined) return;
-    this.#ended.set(callId, { report: { entry, talkWallMs: openedWallMs }, origin: call.origin });
+    this.#ended.set(callId, {
+      report: { entry, talkWallMs: openedWallMs },
+      origin: call.origin,
+      isCallback: callback !== undefined,
+    });
     const [oldestId = ''] = this.#ended.keys();
     if (this.#ended.size > ENDED_MAX) this.#ended.delete(oldestId);
   }
@@ -148,6 +159,7 @@ export class EmergencyFeed {
     const [outcome, wallMs] = [findOutcome(call), this.#options.clock.wallMs()];
     if (outcome === 'withdrawn') return { closing: { outcome, wallMs } };
     const closing = outcome && this.#closingOf(outcome);
+    if (outcome !== undefined && !coversNumber(outcome, call.callback !== undefined)) return { closing };
     const hasTalk = isAgentWord(outcome?.kind ?? '') || (call.name === 'ended' && hasTalked(call, wallMs));
     return hasTalk ? { closing, talkWallMs: call.openedWallMs } : closing && { closing };
   }

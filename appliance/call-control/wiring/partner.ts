@@ -40,7 +40,10 @@ export function wirePartner(
     onLines: lines.onPartner.bind(lines),
     onServiceRoute: registrar.onPartnerRoute.bind(registrar),
     onRinging: blf.onPartnerRinging.bind(blf),
-    onPartnerQueueEntry: callbackCalls.onPartnerQueueEntry.bind(callbackCalls),
+    onPartnerQueueEntry: (entry) => {
+      callbackCalls.onPartnerQueueEntry(entry);
+      later().emergencyClosing.onQueueEntry(entry);
+    },
     onCallbackOver: callbackCalls.onPartnerCallbackOver.bind(callbackCalls),
     onOwnLegs: ownLegs.onPartner.bind(ownLegs),
     onOwnCallNews: ownCalls.onNews.bind(ownCalls),

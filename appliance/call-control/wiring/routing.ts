@@ -36,6 +36,7 @@ export function wireSeats(
     },
     onPublish: (message) => {
       later().partner.send(message);
+      if (message.kind === 'entry') later().emergencyClosing.onQueueEntry(message.entry);
     },
     onEffect: (effect) => {
       later().queue.onDispatch(effect);

@@ -1,5 +1,5 @@
 /** What counts as an attended and as a finished emergency (ADR 89), with real call control on virtual time. */
-import { AGENT, DUTY_MOBILE, NightShift, PATIENT } from '#test/support/sim/night-shift.js';
+import { AGENT, DUTY_MOBILE, EMERGENCY_NUMBER, NightShift, PATIENT } from '#test/support/sim/night-shift.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const TARGET_MS = 10_000;
@@ -558,6 +558,77 @@ spec("the agent's word", (it) => {
       await prepare(scene);
       await (keys === '' ? site.enterCode(NUISANCE) : site.press(agent, keys));
       assert.equal([caller.state, site.closings, await isQuiet(site)], ['over', ['nuisance'], true]);
+    });
+
+  for (const [how, nodeId, earlier] of [
+    ['##', 'a', 'waits'],
+    ['##', 'b', 'waits'],
+    ['##', 'a', 'is being dialled'],
+    ['##', 'a', 'is requested while the later call rings'],
+    ['a code after a hang-up', 'a', 'waits'],
+    ['a code after a cut', 'a', 'waits'],
+  ] as const)
+    it(`"nuisance" by ${how} on node ${nodeId} spares the number's earlier callback that ${earlier}, until a word on that`, async () => {
+      const site = await new NightShift().start();
+      const first = site.callIn();
+      await site.clock.advance(1000);
+      const firstId = site.control.calls.states[0]!.callId;
+      const overlaps = earlier.startsWith('is requested');
+      if (!overlaps) await site.bye(first);
+      if (earlier === 'is being dialled') await site.pickUp(AGENT);
+      const forger = site.dial(nodeId, PATIENT, EMERGENCY_NUMBER);
+      await site.clock.advance(1000);
+      if (overlaps) await site.bye(first);
+      await site.clock.advance(3000);
+      const agent = await site.pickUp(AGENT);
+      await site.clock.advance(3000);
+      if (how === '##') await site.press(agent, how);
+      else {
+        await site.bye(forger, how.endsWith('cut') ? 'Q.850;cause=41' : '');
+        await site.enterCode(NUISANCE);
+      }
+      await site.clock.advance(500);
+      const { closing, talkWallMs } = site.nodes[nodeId].emergencyReports.findLast((one) => one.closing)!;
+      assert.equal(
+        [forger.state, closing?.outcome, talkWallMs, site.callbacks.map(({ ofCallId }) => ofCallId)],
+        ['over', 'nuisance', undefined, [firstId]],
+      );
+      const again = await site.pickUp(AGENT);
+      await site.pickUp(PATIENT);
+      await site.press(again, '##');
+      const last = site.nodes[nodeId].emergencyReports.at(-1)!;
+      assert.equal([last.entry.id, last.closing?.outcome], [firstId, 'nuisance']);
+      assert.equal([last.talkWallMs !== undefined, await isQuiet(site)], [true, true]);
+    });
+
+  it('"nuisance" does not bring back the callback of an entry that a user has closed', async () => {
+    const { site, caller, callId } = await talk(0);
+    await site.bye(caller);
+    site.callIn();
+    await site.clock.advance(3000);
+    const agent = await site.pickUp(AGENT);
+    site.control.emergencyClosing.close(callId, false);
+    await site.press(agent, '##');
+    assert.equal([site.callbacks, await isQuiet(site)], [[], true]);
+  });
+
+  for (const [nodeId, hasHungUp, code] of [
+    ['a', true, NUISANCE],
+    ['a', false, NUISANCE],
+    ['b', true, HELPED],
+    ['b', false, NOT_URGENT],
+  ] as const)
+    it(`is refused as code ${code} once another emergency on node ${nodeId} ${hasHungUp ? 'has rung' : 'rings'} at the seat`, async () => {
+      const { site, caller, callId } = await talk();
+      await site.bye(caller, 'Q.850;cause=41');
+      const other = site.dial(nodeId, DOCTOR, EMERGENCY_NUMBER);
+      await site.clock.advance(3000);
+      assert.ok(site.rings(AGENT));
+      if (hasHungUp) await site.bye(other);
+      assert.equal([await site.enterCode(code), site.closings], ['noCall', []]);
+      assert.ok(site.callbacks.some(({ ofCallId }) => ofCallId === callId));
+      await site.pickUp(AGENT);
+      assert.is(await site.enterCode(code), 'dispositionOk');
     });
 
   it('cannot hang up a caller whom a colleague has taken', async () => {

@@ -43,7 +43,10 @@ export const messages = {
     en: 'An emergency of this number from {time} is still open.',
     zh: '该号码 {time} 的急救事件尚未关闭。',
   },
-  'emergencyWord.covers': { en: 'Your answer closes it too.', zh: '您选择的结果将同时关闭该事件。' },
+  'emergencyWord.covers': {
+    en: 'Your answer closes it too, except Nuisance on an incoming call.',
+    zh: '您选择的结果将同时关闭该事件（对来电选择“骚扰”除外）。',
+  },
   'emergencyWord.keep': { en: 'Another patient: keep it open', zh: '是另一位患者，保持未关闭' },
   'emergencies.select': { en: 'Select this emergency', zh: '选择此事件' },
   'emergencies.take': { en: 'Take', zh: '认领' },

@@ -48,6 +48,8 @@ function open({ call, entries = [], isExpected = false, lastCallId, consultingSe
     },
     acd: { state: { entries, node: 'a' } },
     callbacks: {
+      reinstate: () => undefined,
+      forgetDisplaced: () => undefined,
       giveUp: (callId: string) => callId !== 'waitingCaller' && effects.push(`gave up ${callId}`) > 0,
     },
     isExpected: () => isExpected,
