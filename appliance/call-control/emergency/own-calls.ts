@@ -4,6 +4,8 @@
  * Only a call that the carrier's headers identify is rejected. One that merely has a fitting caller number is checked: it hears
  * ringback while Wardline cancels its own leg. A copy ends with that leg. A real caller stays and is routed, and the leg is dialled
  * again. Any other call is routed at once, and is only watched.
+ *
+ * Anyone can forge a caller number and hang up. So an emergency's ringing is checked once, and resumes whatever the verdict.
  */
 import type { Clock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
@@ -21,12 +23,13 @@ import { CARRIER_MS, type OwnLegList } from './own-leg-list.js';
 export interface OwnCallNews {
   /**
    * - check: the leg's node is to cancel it.
-   * - looped: the leg has come back.
+   * - looped: the carrier's headers say that the leg has come back.
+   * - echoed: a call with a fitting caller number has ended during the check.
    * - diverted: its number is forwarded to the hospital.
    * - suspected: a call that was routed has begun and ended with the leg.
    * - accepted: a person has taken the leg.
    */
-  readonly what: 'check' | 'looped' | 'diverted' | 'suspected' | 'accepted';
+  readonly what: 'check' | 'looped' | 'echoed' | 'diverted' | 'suspected' | 'accepted';
   readonly leg: OwnLeg;
   /** The caller number of the copy. */
   readonly caller?: string;
@@ -37,7 +40,7 @@ export interface OwnCallsOptions {
   readonly events: CallEvents;
   readonly calls: Pick<CallRegistry, 'sessions'>;
   readonly legs: LegClaims & { onLeg: LegOwner['onLeg'] };
-  readonly ownLegs: Pick<OwnLegList, 'all' | 'local' | 'redial' | 'suspectIds'>;
+  readonly ownLegs: Pick<OwnLegList, 'all' | 'local' | 'redial' | 'suspectIds' | 'checkedCallIds'>;
   readonly normalise: (number: string) => string;
   readonly tellPartner: (news: OwnCallNews) => void;
   readonly signalling: Pick<SignallingPort, 'end' | 'refuse' | 'ringBack'>;
@@ -56,8 +59,10 @@ interface Loop {
   /** The external number as it was configured, if this is that number. */
   readonly external: string | undefined;
   readonly caller: string | undefined;
-  /** How many legs have come back for certain. */
+  /** How many legs have come back according to the carrier's headers. */
   readonly count: number;
+  /** When the last of them did. Weaker evidence must not renew a pause. */
+  readonly loopedAtMs: number | undefined;
 }
 
 /** RFC 3261 21.4.20. */
@@ -90,11 +95,12 @@ export class OwnCalls {
     );
   }
 
-  /** One loop may be an error of the check, so the external number is paused only after a second. */
+  /** The external number is paused only after the carrier's headers have shown a second loop. */
   get isExternalPaused(): boolean {
     const nowMs = this.#options.clock.monotonicMs();
     return [...this.#listLoops().values()].some(
-      ({ external, count, atMs }) => external !== undefined && count > 1 && nowMs - atMs < PAUSE_MS,
+      ({ external, count, loopedAtMs = -Infinity }) =>
+        external !== undefined && count > 1 && nowMs - loopedAtMs < PAUSE_MS,
     );
   }
 
@@ -132,7 +138,7 @@ export class OwnCalls {
       (a, b) => b.sinceWallMs - a.sinceWallMs,
     );
     if (leg !== undefined) {
-      this.#check(incoming.legId, { what: 'looped', leg, caller }, verdicts);
+      this.#check(incoming.legId, { what: 'echoed', leg, caller }, verdicts);
       return true;
     }
     for (const one of legsWith('diverted')) this.tell({ what: 'diverted', leg: one });
@@ -161,9 +167,13 @@ export class OwnCalls {
         if (external !== undefined) this.#loops.delete(number);
     } else if (what !== 'check') this.#remember(what, leg, caller);
     else if (isRingingHere) this.#cancel(leg);
-    if (what !== 'looped') return;
+    if (what !== 'looped' && what !== 'echoed') return;
     this.#returnedIds.add(legId);
     if (!isRingingHere) return;
+    if (what === 'echoed' && leg.isAwaited === true) {
+      this.#redial(leg);
+      return;
+    }
     signalling.end(legId);
     legs.onLeg({ kind: 'failed', legId, status: LOOP_DETECTED });
   }
@@ -207,16 +217,23 @@ export class OwnCalls {
   }
 
   /** To its call the leg is still ringing, so it keeps its line until the verdict. */
-  #cancel({ callId, legId, purpose }: OwnLeg): void {
-    const { calls, legs, ownLegs, signalling, clock } = this.#options;
+  #cancel(leg: OwnLeg): void {
+    const { callId, legId, purpose, isAwaited } = leg;
+    const { legs, ownLegs, signalling, clock } = this.#options;
     if (this.#checkedIds.has(legId)) return;
     this.#checkedIds.add(legId);
+    if (isAwaited === true) ownLegs.checkedCallIds.add(callId);
     signalling.end(legId);
     clock.schedule(CARRIER_MS + PARTNER_MS, () => {
       // A real caller has interrupted a test, which is not repeated.
       if (purpose === 'test') legs.onLeg({ kind: 'failed', legId, status: 487 });
-      else ownLegs.redial(() => calls.sessions.get(callId)?.apply({ kind: 'legRedialled', legId }));
+      else this.#redial(leg);
     });
+  }
+
+  #redial({ callId, legId }: OwnLeg): void {
+    const { calls, ownLegs } = this.#options;
+    ownLegs.redial(() => calls.sessions.get(callId)?.apply({ kind: 'legRedialled', legId }));
   }
 
   /** The call keeps its entry and its callback, because a real caller may have hung up at this moment. */
@@ -231,20 +248,26 @@ export class OwnCalls {
     if (leg !== undefined) this.tell({ what: 'suspected', leg, caller });
   }
 
-  #remember(what: 'looped' | 'diverted' | 'suspected', leg: OwnLeg, caller: string | undefined): void {
+  #remember(
+    what: Exclude<OwnCallNews['what'], 'check' | 'accepted'>,
+    leg: OwnLeg,
+    caller: string | undefined,
+  ): void {
     const { telephony, clock, log } = this.#options;
     const known = this.#listLoops().get(leg.number);
     const isExternal = isToExternal(leg);
     const certain = isExternal ? 'externalLoops' : 'forwardLoops';
     const doubtful = known?.code ?? (isExternal ? 'externalMayLoop' : undefined);
+    const isDoubtful = what === 'suspected' || (what === 'echoed' && leg.purpose === 'external');
     log.warn({ call: leg.callId, leg: leg.legId, what }, 'an outside number leads back to the hospital');
     this.#loops.set(leg.number, {
-      code: what === 'suspected' ? doubtful : certain,
+      code: isDoubtful ? doubtful : certain,
       atMs: clock.monotonicMs(),
       external: isExternal ? telephony.emergencyExternal.number : undefined,
       // A patient's number that was only passed on says nothing about the next copy.
       caller: caller === undefined || caller === leg.caller ? known?.caller : caller,
       count: (known?.count ?? 0) + Number(what === 'looped'),
+      loopedAtMs: what === 'looped' ? clock.monotonicMs() : known?.loopedAtMs,
     });
   }
 

@@ -31,6 +31,8 @@ export class OwnLegList {
   #partners: readonly OwnLeg[] = [];
   /** Applies to the legs that are dialled while `redial` runs. */
   #marks: Pick<OwnLeg, 'isRedialled'> = {};
+  /** The live calls whose leg to the external number has had its one check. */
+  readonly checkedCallIds = new Set<string>();
   /** The live calls that may be copies of a leg. */
   readonly suspectIds = new Set<string>();
 
@@ -69,7 +71,7 @@ export class OwnLegList {
   #follow(call: CallState, purpose?: 'test'): void {
     const { clock } = this.#options;
     const hasEnded = call.name === 'ended';
-    if (hasEnded) this.suspectIds.delete(call.callId);
+    if (hasEnded) for (const ids of [this.suspectIds, this.checkedCallIds]) ids.delete(call.callId);
     const current = hasEnded ? [] : this.#describe(call);
     const before = this.local.filter(({ callId }) => callId === call.callId);
     const changed: OwnLeg[] = current.flatMap((leg) => {
@@ -119,7 +121,13 @@ export class OwnLegList {
       if (purpose === undefined) return [];
       const isOfSuspect = this.suspectIds.has(callId);
       const dialled = normalise(this.#findDialled(target));
-      return [{ legId, callId, number: dialled, caller, purpose, phase: 'ringing', isOfSuspect }];
+      const isAwaited = purpose === 'external' && call.callback === undefined;
+      const marks = {
+        isOfSuspect,
+        isAwaited,
+        ...(isAwaited && this.checkedCallIds.has(callId) && { isRedialled: true }),
+      };
+      return [{ legId, callId, number: dialled, caller, purpose, phase: 'ringing', ...marks }];
     });
     return [...connected, ...rung];
   }

@@ -51,7 +51,8 @@ spec('the duty mobile with real media', { deadlineMs: 60_000 }, (it) => {
       if (diversion === undefined) copy.dialog.cancel(copy.invite!);
       await copy.until(diversion === undefined ? 487 : 482);
       await waitFor('there is an alarm', () => lab.control.ownCalls.alarms.length > 0);
-      assert.equal(lab.control.ownCalls.alarms, [{ code: 'externalLoops', detail: '…0077' }]);
+      const code = diversion === undefined ? 'externalMayLoop' : 'externalLoops';
+      assert.equal(lab.control.ownCalls.alarms, [{ code, detail: '…0077' }]);
       assert.equal(
         lab.control.queue.waiting.map(({ callback }) => callback),
         [undefined],

@@ -39,7 +39,12 @@ const CARRIERS: readonly { name: string; patient: string; node: SiteNodeId; head
     node: 'a',
     headers: [['Diversion', `<tel:${DUTY_MOBILE}>;reason=unconditional;counter=1`]],
   },
-  { name: 'without Diversion, at the other node', patient: '13800142002', node: 'b', headers: [] },
+  {
+    name: 'at the other node',
+    patient: '13800142002',
+    node: 'b',
+    headers: [['Diversion', `<tel:${DUTY_MOBILE}>`]],
+  },
 ];
 
 spec('a duty mobile that is forwarded to the emergency number', { deadlineMs: 90_000 }, (it, before) => {

@@ -11,8 +11,10 @@ export interface OwnLeg {
   /** A leg stays known for a moment when it is `over`, because its copy may still be on the way. */
   readonly phase: 'ringing' | 'connected' | 'over';
   readonly sinceWallMs: number;
-  /** The leg replaces one that was cancelled for a check. It is not cancelled again. */
+  /** The leg replaces one that was cancelled for a check, or is a later attempt for that emergency. It is not cancelled. */
   readonly isRedialled?: boolean;
+  /** The leg rings the external number for a caller who is waiting. */
+  readonly isAwaited?: boolean;
   /** The leg's own call may be a copy. */
   readonly isOfSuspect?: boolean;
 }

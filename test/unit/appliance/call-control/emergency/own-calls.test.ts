@@ -21,10 +21,8 @@ const listEntries = ({ nodes }: NightShift): readonly string[] => [
 
 spec('a duty mobile that is forwarded to the hospital', (it) => {
   const FORWARDS: Readonly<Record<string, Partial<Forward>>> = {
-    'with Diversion': { hasDiversion: true },
-    'without Diversion': {},
+    "from the patient's number": {},
     'at the other node': { homeNodeId: 'b' },
-    'at the other node, with Diversion': { homeNodeId: 'b', hasDiversion: true },
     "from the mobile's number": { caller: DUTY_MOBILE },
     "from the hospital's number": { caller: HOSPITAL },
     "from the patient's number in national format": { caller: '13800000425' },
@@ -32,10 +30,26 @@ spec('a duty mobile that is forwarded to the hospital', (it) => {
     'at the main number': { to: HOSPITAL },
   };
   for (const [how, forward] of Object.entries(FORWARDS))
-    for (const callsMax of [1, 8])
-      it(`takes three channels, raises the alarm and causes no callback: ${how}, ${String(callsMax)} lines`, async () => {
+    for (const callsMax of [1, 8]) {
+      it(`without Diversion, keeps to its lines, is suspected and leaves at most one callback: ${how}, ${String(callsMax)} lines`, async () => {
         const site = await new NightShift().start({ callsMax });
         site.forward(DUTY_MOBILE, forward);
+        const caller = site.callIn();
+        assert.ok((await site.peakDuring(120_000)) <= 1 + 2 * callsMax);
+        assert.equal(site.loopAlarms, ['externalMayLoop']);
+        await site.bye(caller);
+        await site.clock.advance(5000);
+        const entries = listEntries(site).length;
+        // Each line is dialled about twice a minute.
+        assert.ok(entries <= 1 + 4 * callsMax, `${String(entries)} entries`);
+        assert.ok(site.callbacks.filter(({ number }) => number !== PATIENT).length <= 1);
+        await site.clock.advance(60_000);
+        assert.equal([site.channels, listEntries(site).length], [0, entries]);
+      });
+
+      it(`with Diversion, takes three channels, raises the alarm and causes no callback: ${how}, ${String(callsMax)} lines`, async () => {
+        const site = await new NightShift().start({ callsMax });
+        site.forward(DUTY_MOBILE, { ...forward, hasDiversion: true });
         const caller = site.callIn();
         assert.is(await site.peakDuring(35_000), 3);
         assert.equal(site.loopAlarms, ['externalLoops']);
@@ -48,9 +62,10 @@ spec('a duty mobile that is forwarded to the hospital', (it) => {
           [[], 0, ['conversation'], 1],
         );
       });
+    }
 
   for (const caller of [STRANGER, ''])
-    it(`is bounded and reported if the carrier presents ${caller || 'no number'}, and recognised the next time`, async () => {
+    it(`is bounded and reported if the carrier presents ${caller || 'no number'}, and checked the next time`, async () => {
       const site = await new NightShift().start();
       site.forward(DUTY_MOBILE, { caller });
       site.callIn();
@@ -60,14 +75,14 @@ spec('a duty mobile that is forwarded to the hospital', (it) => {
       assert.not.ok(site.callbacks.some(({ number }) => number === PATIENT));
       site.callIn(SECOND);
       await site.clock.advance(20_000);
-      assert.equal([site.loopAlarms, listEntries(site).length], [['externalLoops'], 3]);
+      assert.equal([site.loopAlarms, listEntries(site).length], [['externalMayLoop'], 4]);
     });
 
-  it('does not fill several lines with the copies of a withheld caller', async () => {
+  it('keeps to its lines with the copies of a withheld caller', async () => {
     const site = await new NightShift().start({ callsMax: 8 });
     site.forward(DUTY_MOBILE);
     site.callIn('');
-    assert.is(await site.peakDuring(35_000), 5);
+    assert.is(await site.peakDuring(35_000), 17);
   });
 
   it('is tried again twice a minute, and clears the alarm on both nodes once a person accepts', async () => {
@@ -198,5 +213,53 @@ spec('a second emergency while the external number rings', (it) => {
     await site.bye(first);
     site.callIn();
     assert.equal([site.control.queue.waiting.length, site.callbacks], [1, []]);
+  });
+});
+
+spec('an outsider who forges a caller number', (it) => {
+  for (const from of [HOSPITAL, DUTY_MOBILE, PATIENT])
+    for (const [node, holdMs] of [
+      ['a', 500],
+      ['b', 1000],
+      ['a', 2900],
+    ] as const)
+      it(`takes at most 4 s of ringing from an emergency: ${from}, ${String(holdMs)} ms at node ${node}`, async () => {
+        const site = await new NightShift().start();
+        site.callIn();
+        await site.timeUntil(() => site.rings(DUTY_MOBILE));
+        let silentMs = 0;
+        for (let count = 0; count < 15; count += 1) {
+          const forged = site.dial(node, from, HOSPITAL);
+          for (let ms = 0; ms < 4000; ms += 100) {
+            await (ms === holdMs ? site.bye(forged) : site.clock.advance(100));
+            if (!site.rings(DUTY_MOBILE)) silentMs += 100;
+          }
+        }
+        assert.ok(silentMs <= holdMs + 300, `silent for ${String(silentMs)} ms`);
+        assert.equal([countDialled(site, DUTY_MOBILE), site.loopAlarms], [2, ['externalMayLoop']]);
+      });
+
+  it('cannot cancel a later attempt for the same emergency', async () => {
+    const site = await new NightShift().start();
+    site.callIn();
+    await site.timeUntil(() => site.rings(DUTY_MOBILE));
+    await site.bye(site.dial('a', HOSPITAL, HOSPITAL));
+    await site.bye(await site.pickUp(DUTY_MOBILE));
+    await site.timeUntil(() => site.rings(DUTY_MOBILE));
+    const [leg] = site.ringing(DUTY_MOBILE);
+    await site.bye(site.dial('a', HOSPITAL, HOSPITAL));
+    assert.is(leg?.state, 'ringing');
+  });
+
+  it('cannot have the duty mobile paused with emergencies of its own', async () => {
+    const site = await new NightShift().start();
+    for (const from of [STRANGER, SECOND]) {
+      const own = site.callIn(from);
+      await site.timeUntil(() => site.rings(DUTY_MOBILE));
+      await site.bye(site.dial('a', from, HOSPITAL));
+      await site.bye(own);
+    }
+    site.callIn();
+    assert.ok((await site.timeUntil(() => site.rings(DUTY_MOBILE))) < 16_000);
   });
 });
