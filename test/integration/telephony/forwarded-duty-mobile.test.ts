@@ -79,7 +79,7 @@ spec('a duty mobile that is forwarded to the emergency number', { deadlineMs: 90
       if (event.event === 'over')
         void twins.get(event.call)?.then((call) => lab.trunk.command({ do: 'hangUp', call }));
     });
-    t.defer(() => void stop());
+    t.defer(stop);
     return { copyIds, stop };
   }
 
