@@ -133,7 +133,7 @@ export class OwnCalls {
       verdicts.onCopy();
       return true;
     }
-    // Of several legs that fit, the newest is the one whose copy has not been seen yet.
+    // If several legs fit, the newest is the one whose copy has not been seen yet.
     const [leg] = [...legsWith('certain'), ...legsWith('likely')].sort(
       (a, b) => b.sinceWallMs - a.sinceWallMs,
     );

@@ -71,7 +71,7 @@ const POLLS: Readonly<Partial<Record<OperationName, OperationName>>> = {
 const RESULTS_MAX = 200;
 const POLLED = "SELECT ref FROM his_polled WHERE ref IN (SELECT value FROM json_each(?)) AND digest <> ''";
 
-/** A doubled row is stored with its doubt. Its own status would end the doubt, which would then begin anew at each query. */
+/** A doubled row is stored with its doubt. Its own status would end the doubt, which would then restart at each query. */
 function applyDoubts(events: readonly ItemEvent[], doubts: readonly ItemEvent[]): readonly ItemEvent[] {
   const isDoubted = (id: string): boolean =>
     doubts.some((one) => one.kind === 'appointment' && one.appointment.id === id);

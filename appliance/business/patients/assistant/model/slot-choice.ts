@@ -105,7 +105,7 @@ export function rankSlots(slots: readonly Visit[], { time }: TimeRange, pageSize
   const all = slots.toSorted(byTime);
   const sorted: Visit[] = [];
   const countOf = (slot: Visit): number => sorted.filter((one) => sessionOf(one) === sessionOf(slot)).length;
-  // Of the slots at one time, that of the session with the fewest offers stands for all.
+  // Where slots share a time, offer the one whose session has had the fewest offers.
   for (const slot of all)
     if (!sorted.some((one) => byTime(one, slot) === 0))
       sorted.push(

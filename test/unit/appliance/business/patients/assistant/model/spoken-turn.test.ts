@@ -106,7 +106,7 @@ cases<Given>(
       { from: 'request', to: 'whichFirst', after: { failures: 1 } },
       'askSlot 2 keys 1/0',
     ],
-    ['the same question anew is a miss', { from: 'slot', to: 'slot' }, 'notUnderstood askSlot 3 keys 1/0'],
+    ['a repeated question is a miss', { from: 'slot', to: 'slot' }, 'notUnderstood askSlot 3 keys 1/0'],
     ['but not the same read-back', { from: 'confirm', to: 'confirm' }, 'askConfirm 0/0'],
     [
       'a remark at a read-back leads to the key',
