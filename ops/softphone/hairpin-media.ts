@@ -21,7 +21,7 @@ class HairpinMedia extends UaMedia {
   readonly #socket = createSocket('udp4');
   readonly #faults: MediaFaults;
   #passed = 0;
-  #isOpen = false;
+  #state: 'new' | 'open' | 'closed' = 'new';
   #other: HairpinMedia | undefined;
   /** The SDP received on this leg. */
   output = '';
@@ -45,12 +45,13 @@ class HairpinMedia extends UaMedia {
     await new Promise<void>((resolve) => {
       this.#socket.bind(0, this.#options.address, resolve);
     });
-    this.#isOpen = true;
+    this.#state = 'open';
   }
 
-  close(): void {
-    if (this.#isOpen) this.#socket.close();
-    this.#isOpen = false;
+  override close(): void {
+    super.close();
+    if (this.#state !== 'closed') this.#socket.close();
+    this.#state = 'closed';
   }
 
   override offer(): string {
@@ -81,7 +82,7 @@ class HairpinMedia extends UaMedia {
   pass(packet: Buffer): void {
     const address = /^c=IN IP4 (\S+)/m.exec(this.output)?.[1];
     const port = Number(/^m=audio (\d+) /m.exec(this.output)?.[1] ?? 0);
-    if (!this.#isOpen || this.isDeaf || address === undefined || port === 0) return;
+    if (this.#state !== 'open' || this.isDeaf || address === undefined || port === 0) return;
     const { loseEvery = Infinity, dropsKeys = false } = this.#faults;
     this.#passed += 1;
     if (this.#passed % loseEvery === 0 || (dropsKeys && ((packet[1] ?? 0) & 0x7f) >= FIRST_DYNAMIC_TYPE))

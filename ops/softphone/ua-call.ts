@@ -460,7 +460,7 @@ export class UaCall {
   stop(): void {
     this.#timer?.cancel();
     this.#agent.options.ticker.remove(this.rtp);
-    this.rtp.close();
+    this.#media.close();
   }
 
   /** Handles BYE and CANCEL. A CANCEL after the answer has no effect (RFC 3261 9.2). */

@@ -48,6 +48,10 @@ export class UaMedia {
     this.#ports = await this.rtp.open(this.#options.address);
   }
 
+  close(): void {
+    this.rtp.close();
+  }
+
   /** Whether the peer has put the call on hold. */
   get isHeld(): boolean {
     return this.#theirs !== undefined && !canHear(this.#theirs.direction);

@@ -430,7 +430,6 @@ export class UserAgent {
     const call = this.#newCall({
       media: inside,
       onOver: () => {
-        inside.close();
         back.call?.hangUp();
       },
     });
@@ -451,7 +450,6 @@ export class UserAgent {
         else if (status >= 200 && !call.isOver) call.answer();
       },
       onOver: () => {
-        outside.close();
         call.hangUp();
       },
     });
