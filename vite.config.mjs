@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { defineConfig } from 'vite';
 import { readPageTexts } from './ops/tooling/setup/page-texts.mjs';
+import { findSettingLabels } from './ops/tooling/setup/setting-labels.mjs';
 import { checkBundle, STAFF } from './ops/tooling/setup/browser-support.mjs';
 
 const here = import.meta.dirname;
@@ -10,7 +11,7 @@ const folder = resolve(here, 'web-admin/ui');
 
 /** The sources have both languages side by side. A browser fetches only the file of its own (web-admin/ui/page-texts.ts). */
 const textFiles = Object.entries(await readPageTexts(here)).map(([language, texts]) => {
-  const source = JSON.stringify(texts);
+  const source = JSON.stringify({ ...texts, labels: findSettingLabels(here, texts.messages) });
   const hash = createHash('sha256').update(source).digest('hex').slice(0, 8);
   return { language, source, fileName: `assets/texts-${language}-${hash}.json` };
 });

@@ -56,6 +56,11 @@ export interface Hooks {
   readonly backedUpFiles?: () => readonly ImmutableFiles[];
   /** Reads this node's copy of a file for another node. Returns undefined if it has none. */
   readonly peerFiles?: Partial<Record<PeerFile['kind'], (file: PeerFile) => Promise<Buffer | undefined>>>;
+  /**
+   * Whether the hospital uses an optional feature, by the name that its pages give in `needs`. A text is a query that has a row
+   * if the feature is set up or has any data. Of several features that give one name, one in use is enough.
+   */
+  readonly inUse?: Readonly<Record<string, string | (() => boolean)>>;
   readonly onAccountChanged?: (saved: AccountRecord, by: string) => Promise<void>;
   readonly onAgentRemoved?: (agentId: string) => Promise<void>;
   /** Runs before the approval of a recording request is saved. If it rejects, the request stays pending. */

@@ -64,8 +64,7 @@ spec('from the rack to the first patient', { deadlineMs: 400_000 }, (it, before)
   }
 
   async function enrolKey(user: PanelUser): Promise<string> {
-    await user.open('System', 'Settings');
-    await user.page.getByRole('tab', { name: 'My account' }).click();
+    await user.open('Settings', 'My account');
     await user.press('Enrol a key in this browser');
     return user.page.locator('td code').innerText();
   }
@@ -130,7 +129,7 @@ spec('from the rack to the first patient', { deadlineMs: 400_000 }, (it, before)
 
   it('adds the second server', async (t) => {
     const { hostId, address = '', serviceAddress: secondAddress = '' } = PARTNER;
-    await first.open('System', 'Nodes');
+    await first.open('Site', 'Nodes');
     await first.press('Create a join token');
     await first.submit({ hostId, address, serviceAddress: secondAddress }, 'Create a join token');
     const token = await first.page.getByText(/^wl1-/).innerText();
@@ -153,7 +152,7 @@ spec('from the rack to the first patient', { deadlineMs: 400_000 }, (it, before)
   });
 
   it('adds phones and agents', async () => {
-    await first.open('Connections', 'Phones');
+    await first.open('Settings', 'Phones');
     const phones: LabBaresip[] = [];
     for (const seat of SEATS) {
       const account = { ...(await addPhone(seat)), extension: seat.extension, transport: 'tls' } as const;
@@ -166,7 +165,7 @@ spec('from the rack to the first patient', { deadlineMs: 400_000 }, (it, before)
     await first.page.getByLabel('Use no external number').check();
     await first.submit({});
 
-    await first.open('Team', 'People');
+    await first.open('Settings', 'People');
     for (const { agentId, department } of SEATS) {
       await first.press('Add agent');
       await first.select('departments', department);
@@ -178,10 +177,10 @@ spec('from the rack to the first patient', { deadlineMs: 400_000 }, (it, before)
       await phone.command('dial', `*11*${agentId}*${AGENT_PIN}#`);
       await phone.program.shows(/Call established[^]*terminated/);
     }
-    await first.open('Overview');
+    await first.open('Site');
     await first.sees('3 / 3');
 
-    await first.open('Connections', 'Trunks');
+    await first.open('Settings', 'Trunks');
     await first.page.getByText('Up', { exact: true }).nth(1).waitFor();
     await first.press('Test now');
     await first.sees('Two-way audio OK', 'trunks');
@@ -207,7 +206,7 @@ spec('from the rack to the first patient', { deadlineMs: 400_000 }, (it, before)
   it('sets up backups', async (t) => {
     const server = await SeaweedFs.open(suite);
     await server.createLockedBucket(BUCKET);
-    await first.open('Recovery', 'Backups');
+    await first.open('Site', 'Backups');
     await first.press('Set a target');
     await first.page.getByLabel('S3 with Object Lock').check();
     const endpoint = site.publish(suite, Number(new URL(server.endpoint).port));
@@ -237,7 +236,7 @@ spec('from the rack to the first patient', { deadlineMs: 400_000 }, (it, before)
     await once(receiver.listen(0, '127.0.0.1'), 'listening');
     suite.defer(() => receiver.close().closeAllConnections());
     const url = site.publish(suite, (receiver.address() as AddressInfo).port);
-    await first.open('System', 'Alerts');
+    await first.open('Site', 'Alerts');
     await first.page.getByRole('tab', { name: 'Channels' }).click();
     await first.press('Add channel');
     await first.page.getByRole('dialog').getByText('Webhook', { exact: true }).click();
@@ -247,7 +246,7 @@ spec('from the rack to the first patient', { deadlineMs: 400_000 }, (it, before)
   });
 
   it('declines speech recognition, because this image has no pack', async () => {
-    await first.open('Assistant', 'Speech');
+    await first.open('Settings', 'Speech');
     await first.press('Decline speech recognition');
     await first.press('OK');
     await first.sees('This site has declined speech recognition');
@@ -255,7 +254,7 @@ spec('from the rack to the first patient', { deadlineMs: 400_000 }, (it, before)
 
   it('runs the failover drill', async () => {
     const { page } = first;
-    await first.open('Recovery', 'Drills');
+    await first.open('Site', 'Drills');
     await page.locator('.ant-card-head', { hasText: 'Node failover' }).getByRole('button').click();
     await first.press('Start');
     const result = page
@@ -272,7 +271,7 @@ spec('from the rack to the first patient', { deadlineMs: 400_000 }, (it, before)
 
   // The lab's rqlited is refused, and a container cannot set its clock.
   it('passes every line of the go-live check except Store and Clock', async () => {
-    await first.open('System', 'Go-live check');
+    await first.open('Site', 'Go-live check');
     const runCheck = async () => {
       await first.press('Run the check');
       await first.page.getByRole('progressbar').waitFor();
@@ -300,7 +299,7 @@ spec('from the rack to the first patient', { deadlineMs: 400_000 }, (it, before)
       await assertConnected(carrier, call);
       await carrier.command({ do: 'hangUp', call });
     }
-    await first.open('Compliance', 'Recordings');
+    await first.open('Contacts', 'Recordings');
     const isListed = async () => {
       await first.press('Search');
       const rows = await first.page.locator('tr.ant-table-row').allInnerTexts();

@@ -21,6 +21,7 @@ const SITE_STATE: readonly ContractKey[] = [
   'GET /api/live',
   'GET /api/queue-metrics/today',
   'GET /api/settings',
+  'GET /api/features',
   'GET /api/sms/status',
   'GET /api/stream',
   'GET /api/triage/approval',

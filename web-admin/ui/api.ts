@@ -98,8 +98,18 @@ export async function errorOf(response: Response): Promise<ApiError> {
   }
 }
 
+const changeListeners = new Set<() => void>();
+
+/** Calls `listener` after each request of this tab that may have changed something. Returns a function that ends this. */
+export function watchChanges(listener: () => void): () => void {
+  changeListeners.add(listener);
+  return () => void changeListeners.delete(listener);
+}
+
 function noteChange(key: string): void {
-  if (!/^GET |\/(search|renew)$/.test(key)) window.localStorage.setItem(CHANGED_AT, String(Date.now()));
+  if (/^GET |\/(search|renew)$/.test(key)) return;
+  window.localStorage.setItem(CHANGED_AT, String(Date.now()));
+  for (const listener of changeListeners) listener();
 }
 
 function toleratesLag(): boolean {

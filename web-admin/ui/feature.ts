@@ -4,7 +4,7 @@ import type { ApprovalRules } from '../auth/model/approval-actions.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { ContactSummary } from '#appliance/business/channels/contacts/schemas.ts';
 import type { Days } from '#cluster/base/calendar.ts';
-import type { EntryName } from './entries.ts';
+import type { Placement } from '../navigation/model/plan-menu.ts';
 import type { TextKey, Translator } from './messages.ts';
 import type { SiteContext } from './site-context.ts';
 import type { SiteSnapshot } from '../site-state/site-snapshot.ts';
@@ -38,7 +38,7 @@ export interface FrameProps {
   readonly route: string;
 }
 
-export interface Page {
+export interface Page extends Placement {
   readonly route: string;
   readonly title: TextKey;
   /** Wrap it in `lazyPage`, because everything that a manifest imports is loaded at the start. */
@@ -49,21 +49,18 @@ export interface Page {
   readonly listsPatients?: true;
   /** The page shows live site state. */
   readonly isLive?: true;
-  /** Roles whose menu lists the page. Other roles can still follow a link to it, for example from an alarm. */
+  /** Roles whose menu lists the page. Other roles still reach it by a link, for example from an alarm, and by Ctrl-K. */
   readonly menuRoles?: readonly string[];
-  /** The menu entry that has this page as a tab. */
-  readonly entry: EntryName;
-  /** The place among the tabs, lowest first. Positions go in tens, which leaves room for new pages. */
+  readonly about?: TextKey;
+  /** The place among the tabs or rows, lowest first. Positions go in tens, which leaves room for new pages. */
   readonly position: number;
-  /** Makes this a section of the page with that route, in the same entry. It keeps its own roles and address (page-parts.tsx). */
-  readonly partOf?: string;
-  /** Names the tab of a page with sections. Default: `title`. */
-  readonly tabTitle?: TextKey;
+  /** Former addresses that this page has taken over, and where they lead: `{ 'missed-calls': 'tasks/missed' }`. */
+  readonly redirects?: Readonly<Record<string, string>>;
   /** Shown on the tab and on its menu entry. */
   readonly badge?: ComponentType<FrameProps>;
   /** A condition for opening the page, in addition to `roles`. */
   readonly isAvailable?: (site: SiteContext) => boolean;
-  /** The page's rows in the to-do list (todo.tsx). Like `actions` and `finder`, it is used only if the user's menu has the page. */
+  /** The page's rows in the to-do list (todo.tsx). Like `actions` and `finder`, it is used only for `menuRoles`. */
   readonly todo?: ComponentType;
   /** What Ctrl-K offers to do on this page. */
   readonly actions?: readonly PageAction[];

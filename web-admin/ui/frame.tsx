@@ -1,9 +1,10 @@
 /** The application shell: navigation, site status and the logged-in user. */
 import { LogoutOutlined, MoonOutlined, SunOutlined } from '@ant-design/icons';
-import { Button, Layout, Tooltip } from 'antd';
-import { useEffect, type ReactNode } from 'react';
+import { Button, Layout, Spin, Tooltip } from 'antd';
+import { Suspense, useEffect, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import { isWallBoard } from '#appliance/business/base/model/roles.ts';
+import { findRedirect, hasHome } from '../navigation/model/plan-menu.ts';
 import { decideLight } from '../site-state/model/decide-light.ts';
 import { decideReadOnly } from '../site-state/model/decide-read-only.ts';
 import { durationText, timeText, useNow, useTimeOfDay } from './clock.ts';
@@ -13,14 +14,14 @@ import { LinkStrip } from './link-strip.tsx';
 import { useLive, useLivePart } from './live.ts';
 import { HelpButton } from './manual/help-link.tsx';
 import { PageGuard } from './page-guard.tsx';
-import { hasRole, useSite } from './site-context.ts';
-import { PageParts } from './page-parts.tsx';
+import { useSite } from './site-context.ts';
+import { StaleOverlay } from './stale-overlay.tsx';
 import type { Page, ThemeProps } from './feature.ts';
 import { useTitle } from './use-title.ts';
 import { useLogOut } from './use-log-out.ts';
 import { getInstalled } from './installed-features.ts';
 import { MenuButton, PageTabs, SideMenu } from './navigation.tsx';
-import { useAllowedPages, useUrgentPage } from './use-pages.ts';
+import { useAllowedPages, useMenu, useMenuRefresh, useUrgentPage } from './use-pages.ts';
 import { SearchButton } from './search/search-button.tsx';
 
 /**
@@ -134,10 +135,26 @@ function Header({ page, ...theme }: ThemeProps & { readonly page: Page }): React
   );
 }
 
+function Content({ page: { component: Component, isLive } }: { readonly page: Page }): ReactNode {
+  return (
+    <PageGuard>
+      <Suspense fallback={<Spin />}>
+        {isLive === true ? (
+          <StaleOverlay>
+            <Component />
+          </StaleOverlay>
+        ) : (
+          <Component />
+        )}
+      </Suspense>
+    </PageGuard>
+  );
+}
+
 export function Frame({ isDark, setDark }: ThemeProps): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const { strips, screens } = getInstalled();
+  const { strips, screens, redirects } = getInstalled();
   const [location, navigate] = useLocation();
   const [, name = ''] = location.split('/');
   const isOnWall = isWallBoard(account.roles);
@@ -145,15 +162,20 @@ export function Frame({ isDark, setDark }: ThemeProps): ReactNode {
     // Redirect wall board accounts to the wall page, which keeps its stream even while hidden.
     if (isOnWall && name !== 'wall') navigate('/wall');
   }, [isOnWall, name, navigate]);
-  const isLanding = name === '' && hasRole(account, 'agent');
+  const { home, isKnown } = useMenu();
+  if (home === undefined) throw new Error('no feature declares a page for every role');
+  const formerly = findRedirect(redirects, location.slice(1));
+  // A role that lives in no entry starts on the first one, which may belong to an optional feature.
+  const landing = name === '' && !isOnWall && (isKnown || hasHome(account.roles)) ? home.route : undefined;
+  const moved = formerly ?? landing;
   useEffect(() => {
-    if (isLanding) navigate('/seat', { replace: true });
-  }, [isLanding, navigate]);
-  useUrgentPage(name);
-  const allowed = useAllowedPages();
-  const findPage = (route: string): Page | undefined => allowed.find((one) => one.route === route);
-  const page = findPage(isLanding ? 'seat' : name) ?? findPage('overview');
-  if (page === undefined) throw new Error('no feature declares the overview page');
+    // The history entry may carry an action (page-action.tsx).
+    if (moved !== undefined) navigate(`/${moved}`, { replace: true, state: window.history.state as unknown });
+  }, [moved, navigate]);
+  const [route] = moved?.split('/') ?? [name];
+  const page = useAllowedPages().find((one) => one.route === route) ?? home;
+  useMenuRefresh(page);
+  useUrgentPage(page === home || page.route === 'overview');
   const isWall = name === 'wall' || isOnWall;
   useTitle(t(isWall ? 'overview.wall' : page.title));
   if (isWall)
@@ -178,7 +200,7 @@ export function Frame({ isDark, setDark }: ThemeProps): ReactNode {
         ))}
         {page.route !== 'seat' && <PageTabs current={page} />}
         <Layout.Content className="content" role="main">
-          <PageParts key={page.route} current={page} />
+          {formerly === undefined && <Content key={page.route} page={page} />}
         </Layout.Content>
       </Layout>
     </Layout>

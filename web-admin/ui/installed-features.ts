@@ -1,9 +1,9 @@
 /** What the features declare, combined. main.tsx passes them in, so that the features can import this file. */
 import { combineApprovals, type ApprovalRule } from '../auth/model/approval-actions.ts';
-import { ENTRIES } from './entries.ts';
+import { ENTRY_NAMES } from '../navigation/model/plan-menu.ts';
 import type { Page, Screens, UiFeature } from './feature.ts';
 
-const placeOf = ({ entry }: Page): number => ENTRIES.findIndex(({ name }) => name === entry);
+const placeOf = ({ entry }: Page): number => ENTRY_NAMES.indexOf(entry);
 
 function getScreen<Name extends keyof Screens>(features: readonly UiFeature[], name: Name): Screens[Name] {
   const screen = features.find(({ screens }) => screens?.[name] !== undefined)?.screens?.[name];
@@ -12,10 +12,10 @@ function getScreen<Name extends keyof Screens>(features: readonly UiFeature[], n
 }
 
 function combine(features: readonly UiFeature[]) {
+  const pages = features.flatMap((feature) => feature.pages ?? []);
   return {
-    pages: features
-      .flatMap(({ pages = [] }) => pages)
-      .sort((a, b) => placeOf(a) - placeOf(b) || a.position - b.position),
+    pages: pages.sort((a, b) => placeOf(a) - placeOf(b) || a.position - b.position),
+    redirects: new Map(pages.flatMap(({ redirects = {} }) => Object.entries(redirects))),
     contactParts: features
       .flatMap(({ contactParts = [] }) => contactParts)
       .sort((a, b) => a.position - b.position),

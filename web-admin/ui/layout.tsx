@@ -1,13 +1,6 @@
 /** Page headings, lists of facts, and dialogs without a form. */
 import { Descriptions, Modal, type DescriptionsProps, type ModalProps } from 'antd';
-import { createContext, useContext, type ReactNode } from 'react';
-
-/** True in the sections below the first one of a page. */
-export const IsLowerPart = createContext(false);
-
-export function Title({ children }: { readonly children: ReactNode }): ReactNode {
-  return useContext(IsLowerPart) ? <h2 className="part-title">{children}</h2> : <h1>{children}</h1>;
-}
+import type { ReactNode } from 'react';
 
 /** A page with its title and a line that explains it. */
 export function Page(props: {
@@ -18,7 +11,7 @@ export function Page(props: {
   const { title, help, children } = props;
   return (
     <>
-      <Title>{title}</Title>
+      <h1>{title}</h1>
       {help !== undefined && <p className="hint">{help}</p>}
       {children}
     </>
@@ -29,7 +22,7 @@ export function Page(props: {
 export function PageHead(props: { readonly title: ReactNode; readonly children?: ReactNode }): ReactNode {
   return (
     <div className="page-head">
-      <Title>{props.title}</Title>
+      <h1>{props.title}</h1>
       {props.children}
     </div>
   );

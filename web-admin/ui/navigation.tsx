@@ -1,36 +1,41 @@
 /** The menu of jobs, and the tabs of the open one. Both are plain links, so that every page has its own URL. */
-import { MenuOutlined } from '@ant-design/icons';
+import { LeftOutlined, MenuOutlined } from '@ant-design/icons';
 import { Button, Drawer } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { ENTRIES } from './entries.ts';
+import { ENTRY_ICONS } from './entries.ts';
 import type { Page } from './feature.ts';
 import { useI18n, useTexts } from './i18n.tsx';
 import { useSite } from './site-context.ts';
-import { listParts, useListedPages } from './use-pages.ts';
+import { useMenu } from './use-pages.ts';
 
 interface Props {
   readonly current: Page;
 }
 
+function Badges({ pages, current }: Props & { readonly pages: readonly Page[] }): ReactNode {
+  return pages.map(({ route, badge: Badge }) => Badge && <Badge key={route} route={current.route} />);
+}
+
 function Menu({ current, onChoose }: Props & { readonly onChoose?: () => void }): ReactNode {
   const t = useTexts();
-  const listed = useListedPages();
+  const { entries, rows } = useMenu();
+  const inSettings = rows.map(({ page }) => page);
+  const open = inSettings.includes(current) ? 'settings' : current.entry;
   return (
     <nav className="menu" aria-label={t('nav.label')}>
-      {ENTRIES.map(({ name, icon: Icon }) => {
-        const pages = listed.filter(({ entry }) => entry === name);
-        if (pages[0] === undefined) return null;
+      {entries.map(({ name, tabs }) => {
+        const Icon = ENTRY_ICONS[name];
         return (
           <a
             key={name}
-            href={`#/${pages[0].route}`}
+            href={`#/${tabs[0].route}`}
             title={t(`menu.${name}`)}
-            aria-current={name === current.entry}
+            aria-current={name === open}
             onClick={onChoose}
           >
             <Icon aria-hidden />
             <span className="menu-name">{t(`menu.${name}`)}</span>
-            {pages.map(({ route, badge: Badge }) => Badge && <Badge key={route} route={current.route} />)}
+            <Badges pages={name === 'settings' ? inSettings : tabs} current={current} />
           </a>
         );
       })}
@@ -94,27 +99,33 @@ function reveal(tab: HTMLElement | null): void {
   tab?.parentElement?.scrollTo({ left: tab.offsetLeft - tab.offsetWidth });
 }
 
+/** The tabs of the open entry, or the way back from a row of Settings. */
 export function PageTabs({ current }: Props): ReactNode {
   const t = useTexts();
-  const pages = useListedPages().filter(({ entry }) => entry === current.entry);
-  const tabs = pages.filter((page) => listParts(pages, page)[0] === page);
-  if (tabs.length < 2) return null;
+  const { entries, rows } = useMenu();
+  const isRow = current.group !== undefined || rows.some(({ page }) => page === current);
+  const tabs: readonly Page[] = isRow
+    ? [current]
+    : (entries.find(({ name }) => name === current.entry)?.tabs ?? []);
+  if (!isRow && tabs.length < 2) return null;
   return (
     <div className="page-tabs" role="navigation" aria-label={t('nav.tabs')}>
-      {tabs.map((page) => {
-        const parts = listParts(pages, page);
-        const { title, tabTitle = title } = page;
-        return (
-          <a
-            key={page.route}
-            href={`#/${page.route}`}
-            {...(parts.includes(current) && { 'aria-current': 'page', ref: reveal })}
-          >
-            {t(parts.length > 1 ? tabTitle : title)}
-            {parts.map(({ route, badge: Badge }) => Badge && <Badge key={route} route={current.route} />)}
-          </a>
-        );
-      })}
+      {isRow && (
+        <a href="#/settings">
+          <LeftOutlined aria-hidden />
+          {t('menu.settings')}
+        </a>
+      )}
+      {tabs.map((page) => (
+        <a
+          key={page.route}
+          href={`#/${page.route}`}
+          {...(page === current && { 'aria-current': 'page', ref: reveal })}
+        >
+          {t(page.title)}
+          <Badges pages={[page]} current={current} />
+        </a>
+      ))}
     </div>
   );
 }

@@ -1,6 +1,6 @@
 /** Fetches and keeps the texts of a language. The build writes one file for each language (vite.config.mjs). */
 import { ApiError, NO_ANSWER } from './api.ts';
-import type { Translations } from './messages.ts';
+import type { TextKey, Translations } from './messages.ts';
 
 export type Language = keyof Translations;
 export const LANGUAGES: readonly Language[] = ['zh', 'en'];
@@ -11,6 +11,8 @@ declare const TEXT_FILES: Readonly<Record<Language, string>>;
 interface PageTexts {
   readonly messages: Translations[Language];
   readonly hints: Readonly<Record<string, string>>;
+  /** The names of the settings on each page, by route (ops/tooling/setup/setting-labels.mjs). */
+  readonly labels: Readonly<Record<string, readonly TextKey[]>>;
 }
 
 const loaded = new Map<Language, PageTexts>();

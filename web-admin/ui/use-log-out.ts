@@ -6,7 +6,7 @@ import { callApi, toApiError } from './api.ts';
 import { keepUnsavedInput } from './unsaved-input.ts';
 import { useTexts } from './i18n.tsx';
 import { confirmLeaving } from './leave-warning.ts';
-import { hasRole, useSite } from './site-context.ts';
+import { useSite } from './site-context.ts';
 
 /**
  * Shows the login page after a session ends. It fetches the session state, which lists the login options such as single
@@ -38,8 +38,11 @@ export function useLogOut(): () => void {
         () => {
           // The next user at this desk must not see the patient's symptoms.
           keepUnsavedInput('complaint', account.accountId, undefined);
-          if (hasRole(account, 'agent')) window.location.hash = '/';
-          showLogin(setSession);
+          showLogin((session) => {
+            // The next user starts on the home of their own role. With an event, this user's home would open first.
+            window.history.replaceState(null, '', '#/');
+            setSession(session);
+          });
         },
         // The node may be failing. Warn the user, because the session is still open to the next person at this desk.
         () => void message.error(t('head.notLoggedOut')),

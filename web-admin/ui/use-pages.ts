@@ -1,9 +1,15 @@
 import { useEffect, useRef } from 'react';
 import { useLocation } from 'wouter';
+import { isWallBoard } from '#appliance/business/base/model/roles.ts';
+import { planMenu, type Menu } from '../navigation/model/plan-menu.ts';
+import { watchChanges } from './api.ts';
+import { useApi } from './queries.tsx';
 import type { Page } from './feature.ts';
 import { getInstalled } from './installed-features.ts';
 import { hasRole, useSite } from './site-context.ts';
 import { useLivePart } from './live.ts';
+
+const UNUSED_INTERVAL_MS = 60_000;
 
 /** Returns the pages that the user may open. */
 export function useAllowedPages(): readonly Page[] {
@@ -26,16 +32,34 @@ export function useListedPages(): readonly Page[] {
   );
 }
 
-/** Returns those of `pages` that share a tab with `page`. */
-export function listParts(pages: readonly Page[], page: Page): readonly Page[] {
-  return pages.filter(({ partOf, route }) => (partOf ?? route) === (page.partOf ?? page.route));
+function useUnused(options: { staleTime?: number; retryOnMount?: boolean; refetchInterval?: number }) {
+  return useApi('GET /api/features', { ...options, enabled: !isWallBoard(useSite().account.roles) });
+}
+
+/**
+ * Returns the user's menu. Optional features join it when the node has said which are in use, and `isKnown` is false until
+ * then. If the node cannot tell, all of them do, so that no work is hidden.
+ */
+export function useMenu(): Menu<Page> & { readonly isKnown: boolean } {
+  const { roles } = useSite().account;
+  const pages = useListedPages();
+  const { data, isFetched } = useUnused({ staleTime: Infinity, retryOnMount: false });
+  const assumed = isFetched ? [] : pages.flatMap(({ needs }) => needs ?? []);
+  return { ...planMenu(pages, roles, data?.unused ?? assumed), isKnown: isFetched };
+}
+
+/** Keeps the menu current. A feature that the user sets up on the open page joins it at once, and any other within a minute. */
+export function useMenuRefresh(current: Page | undefined): void {
+  const { data, refetch } = useUnused({ refetchInterval: UNUSED_INTERVAL_MS });
+  const isSettingUp = current?.about !== undefined && data !== undefined && data.unused.length > 0;
+  useEffect(() => (isSettingUp ? watchChanges(() => void refetch()) : undefined), [isSettingUp, refetch]);
 }
 
 /**
  * Opens an urgent page in place of the usual first page. Only the first snapshot counts, so that the page never changes
  * under a user who is working.
  */
-export function useUrgentPage(route: string): void {
+export function useUrgentPage(isAtHome: boolean): void {
   const site = useSite();
   const pages = useAllowedPages();
   const [, navigate] = useLocation();
@@ -47,7 +71,6 @@ export function useUrgentPage(route: string): void {
   useEffect(() => {
     if (!isKnown || isDecided.current) return;
     isDecided.current = true;
-    if (urgent !== undefined && ['', 'overview', 'seat'].includes(route))
-      navigate(`/${urgent.route}`, { replace: true });
-  }, [isKnown, urgent, route, navigate]);
+    if (urgent !== undefined && isAtHome) navigate(`/${urgent.route}`, { replace: true });
+  }, [isKnown, urgent, isAtHome, navigate]);
 }

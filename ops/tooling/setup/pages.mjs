@@ -16,6 +16,7 @@ const FOLDERS = [
   'web-admin/auth/model',
   'web-admin/http/model',
   'web-admin/manual/model',
+  'web-admin/navigation/model',
   'web-admin/site-state/model',
   'appliance/business',
   'firmware-config/schema',

@@ -27,8 +27,10 @@ const UNTIL_CARD = `new Promise((resolve) => {
   }).observe(document.body, { childList: true, subtree: true });
 })`;
 
-/** The next tab of the current menu entry, or else the next entry. */
+/** The next tab of the current menu entry, or else the next entry. Each visit to Settings opens its next row. */
 const NEXT_LINK = `(() => {
+  const rows = document.querySelectorAll('.settings-rows a');
+  if (rows.length > 0) return rows[(globalThis.settingsRow = (globalThis.settingsRow ?? -1) + 1) % rows.length];
   const after = (selector) => {
     const links = [...document.querySelectorAll(selector)];
     return links[links.findIndex((link) => ['true', 'page'].includes(link.ariaCurrent)) + 1];

@@ -108,7 +108,7 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await see('Running');
 
     await pages.goTo('call-lists');
-    await page.locator('#part-call-lists').getByRole('button', { name: 'Take the next patient' }).click();
+    await page.getByRole('button', { name: 'Take the next patient' }).click();
     await see('王珅您好');
     await inspect('call-list', '+86139****0001');
     const optOut = (isOptedOut: boolean) =>

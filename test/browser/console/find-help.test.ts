@@ -56,14 +56,6 @@ spec('finding help', { deadlineMs: 120_000 }, (it, before) => {
     await tab.close();
   });
 
-  it('gives a lower section of a page its own guide', async () => {
-    await pages.goTo('network');
-    const help = pages.page.locator('#part-addresses').getByRole('link', { name: '帮助' });
-    await (await openGuide('变更 IP 地址', () => help.click())).close();
-    assert.match(pages.page.url(), /#\/network$/);
-    await shoot(pages.page, 'section');
-  });
-
   it('leads from an alarm to the section about it', async () => {
     await pages.goTo('overview', {
       alarms: [{ alarmId: 'quorum', code: 'noQuorum', severity: 'critical', params: {} }],

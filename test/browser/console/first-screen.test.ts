@@ -44,22 +44,6 @@ spec('the first screen of the panel', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(await findBelowFold(page, '.node-services .ant-tag-red'), []);
     assert.is(await page.locator('.node-services[open]').count(), 1);
   });
-
-  it('begins a merged page with the section of its address, and has only the sections of the role', async () => {
-    const { page } = pages;
-    await pages.goTo('cryptography');
-    assert.equal(await findBelowFold(page, 'h1:text-is("密码算法")'), []);
-    await page.locator('.part-title').nth(1).waitFor();
-    assert.equal(await page.locator('.part-title').allInnerTexts(), ['密钥', '站点密钥']);
-    assert.is(await page.locator('.page-tabs [aria-current]').innerText(), '密钥');
-    await page.screenshot(shotOf('keys'));
-    await page.locator('.page-jumps').getByText('站点密钥').click();
-    await page.locator('#part-site-keys:focus').waitFor();
-    await pages.changeUser(['auditor']);
-    await pages.goTo('keys');
-    await page.locator('.part-title').waitFor();
-    assert.is(await page.locator('.page-part').count(), 2);
-  });
 });
 
 spec('the first screen of the demo', { deadlineMs: 120_000 }, (it) => {

@@ -28,13 +28,6 @@ import type { Alarm, SiteSnapshot } from '#web-admin/site-state/site-snapshot.js
 const LAPTOP = { width: 1366, height: 650 };
 const PHONE = { width: 390, height: 844 };
 const STAFF = ROLES.filter((role) => role !== 'wallBoard' && role !== 'integration');
-const ROUTES_OF_1_0 =
-  `overview seat voicemail missed-calls call-lists my-shifts supervisor conversations surge calls tickets
-  knowledge reminders broadcasts surveys consents agents roster qualifications quality reports speech forecast suggestions routing
-  flows phrases prompts phones trunks interfaces sms web-chat dr-status drills promotion backups nodes alerts upgrade
-  recording-storage accounts settings approvals recordings audit access-report retention keys cryptography sharing risk compliance`.split(
-    /\s+/,
-  );
 const OVERDUE: Alarm = {
   alarmId: 'drill',
   code: 'drillOverdue',
@@ -163,18 +156,6 @@ async function readTodos(): Promise<string> {
   return (await list.innerText()).replaceAll(/\s+/g, ' ');
 }
 
-/** Returns the URLs of all tabs of all entries. */
-async function walkMenu(): Promise<string[]> {
-  const found: string[] = [];
-  for (const entry of await pages.page.locator('.menu a').all()) {
-    await entry.click();
-    await entry.and(pages.page.locator('[aria-current=true]')).waitFor();
-    for (const tab of [entry, ...(await pages.page.locator('.page-tabs a').all())])
-      found.push((await (await onScreen(tab)).getAttribute('href'))!);
-  }
-  return found;
-}
-
 spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
   let database: StorePort;
 
@@ -244,7 +225,7 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     await pages.page.goto('https://panel.example/status');
   });
 
-  it('gives every role at most 15 visible entries, and only its own to-dos and search results', async () => {
+  it('gives every role only its own to-dos and search results', async () => {
     const refused: string[] = [];
     pages.page.on('response', (response) => {
       if (response.status() === 403) refused.push(response.url());
@@ -275,29 +256,14 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
       await logIn([role], 'overview');
       await show({ alarms: [OVERDUE] });
       await pages.page.getByText('定时演练已逾期').waitFor();
-      const entries = pages.page.locator('.menu a');
-      assert.ok((await entries.count()) <= 15, role);
-      await onScreen(entries.last());
       const seen = [await readTodos()];
-      // These list the pages and actions, the agents and phones, the latest tickets, and another department's ticket.
-      for (const text of ['', '0', '#', '#2']) seen.push(...(await search(text)));
+      // These list the pages, the actions, the agents and phones, the latest tickets, and another department's ticket.
+      for (const text of ['', '新增', '0', '#', '#2']) seen.push(...(await search(text)));
       for (const text of Object.keys(expected).filter((one) => seen.join().includes(one)))
         (seenBy[text] ??= []).push(role);
     }
     assert.equal(seenBy, expected);
     assert.equal(refused, []);
-  });
-
-  it('has a visible tab or a section for every former URL, and offers an agent none for running the site', async () => {
-    await logIn(['agent']);
-    assert.not.match((await walkMenu()).join(), /nodes|alerts|trunks|prompts|dr-status|roster|approvals/);
-    await logIn(STAFF, '', {}, 'en');
-    const found = await walkMenu();
-    for (const route of ROUTES_OF_1_0.filter((one) => !found.includes(`#/${one}`))) {
-      await pages.goTo(route);
-      await onScreen(pages.page.locator(`#part-${route} h1`));
-      await onScreen(pages.page.locator('.page-tabs [aria-current]'));
-    }
   });
 
   it('leads from a to-do to its work, and says when it could not check', async () => {
@@ -355,7 +321,7 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     for (const [text, opened] of [
       ['wuhao', 'h1:has-text("吴昊")'],
       ['zzjh', 'tbody:has-text("8002"):not(:has-text("8001"))'],
-      ['password', '[role=tab][aria-selected=true]:has-text("我的")'],
+      ['password', 'h1:has-text("我的账号")'],
       ['#3', '.ant-drawer:has-text("旧事")'],
       ['xjgd', '.ant-modal:has-text("新建工单"):focus-within'],
     ] as const) {
@@ -366,9 +332,8 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     }
   });
 
-  it('starts a drill four clicks after login, without scrolling', async () => {
+  it('starts a drill three clicks after login, without scrolling', async () => {
     await logIn(['dutyManager']);
-    await tap(link('容灾恢复'));
     await tap(link('演练'));
     await button('发起演练').first().waitFor();
     await inspect('tabs.zh-CN');
@@ -396,7 +361,7 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     await tap(button('打开菜单'));
     await onScreen(button('退出登录'));
     await inspect('phone-menu');
-    await tap(link(/总览/));
+    await tap(link(/站点/));
     await readTodos();
     await tap(link(/待确认的告警/));
     await page.locator('.alert-table').waitFor();
@@ -411,7 +376,7 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     const { page, panel } = pages;
     const outage = { node: 'd', alarms: [SITE_DOWN] };
     await page.setViewportSize(PHONE);
-    await logIn(['auditor'], '', outage);
+    await logIn(['auditor'], 'overview', outage);
     await page.locator('.todo').waitFor();
     await logIn(['operations'], 'approvals', outage);
     await page.getByText('灾备站点（节点 D）提供').waitFor();

@@ -72,12 +72,13 @@ spec('a new demo', { deadlineMs: 600_000 }, (it, before) => {
       await page.goto('/');
       await page.locator('.demo-accounts button').nth(at).click();
       await page.locator('.menu a, .wall').first().waitFor();
+      await page.waitForURL(/#\/./);
       const routes = new Set(role === 'wallBoard' ? ['wall'] : await tour.listRoutes('.menu a'));
       assert.ok(routes.size > 0);
       // The iteration includes the tabs that are added on the way.
       for (const route of routes) {
         await tour.visit(role, route);
-        for (const tab of await tour.listRoutes('.page-tabs a, .page-jumps a')) routes.add(tab);
+        for (const tab of await tour.listRoutes('.menu a, .page-tabs a, .settings-rows a')) routes.add(tab);
         if (route === 'contacts') {
           const oldest = (await tour.listRoutes('.contact-link')).at(-1);
           if (oldest === undefined) tour.report('the history is empty');

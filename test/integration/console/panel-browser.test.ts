@@ -196,9 +196,9 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await keyboard.type(await browser.nextCode(key));
     await keyboard.press('Enter');
     await page.locator('.queue').first().waitFor();
-    await browser.tabTo('.menu a[href="#/phones"]');
+    await browser.tabTo('.menu a[href="#/settings"]');
     await keyboard.press('Enter');
-    await page.locator('.page-tabs').waitFor();
+    await page.locator('.settings-rows').first().waitFor();
     await browser.tabTo('a[href="#/trunks"]');
     await keyboard.press('Enter');
     await page.locator('h1', { hasText: '中继' }).waitFor();

@@ -99,8 +99,7 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
   };
 
   const goToOwn = async (one: PanelBrowser): Promise<void> => {
-    await one.goTo('settings');
-    await one.page.getByRole('tab', { name: '我的账号' }).click();
+    await one.goTo('my-account');
   };
 
   /** Asserts that the browsers logged no console errors other than 4xx responses. */
@@ -210,22 +209,26 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
     await first().requestApproval('调取三月录音');
     const [own, other] = [cardOf(first(), '调取三月录音'), cardOf(second(), '调取三月录音')];
     await other.waitFor({ timeout: AT_ONCE_MS });
-    await second().page.locator('.menu a[title=合规] .ant-badge-count').waitFor();
+    await second().page.locator('.menu a:is([title=合规], [title=设置]) .ant-badge-count').waitFor();
     assert.is(await own.getByRole('button', { name: /同\s*意/ }).count(), 0);
     assert.match(await own.innerText(), /需由其他用户审批/);
     await second().screenshot('approval-asked');
     await other.getByRole('button', { name: /同\s*意/ }).click();
     await own.getByText('审批人：王磊', { exact: false }).waitFor({ timeout: AT_ONCE_MS });
     assert.match(await own.innerText(), /已同意/);
-    // On other pages, a badge on the Compliance menu entry signals the decision.
+    // On other pages, a badge on the menu entry that has Approvals signals the decision.
     await first().requestApproval('调取四月录音');
     await first().goTo('overview');
     await cardOf(second(), '调取四月录音')
       .getByRole('button', { name: /同\s*意/ })
       .click({ timeout: AT_ONCE_MS });
-    await first().page.locator('.menu a[title=合规] .ant-badge-count').waitFor({ timeout: AT_ONCE_MS });
+    await first()
+      .page.locator('.menu a:is([title=合规], [title=设置]) .ant-badge-count')
+      .waitFor({ timeout: AT_ONCE_MS });
     await first().goTo('approvals');
-    await first().page.locator('.menu a[title=合规] .ant-badge-count').waitFor({ state: 'detached' });
+    await first()
+      .page.locator('.menu a:is([title=合规], [title=设置]) .ant-badge-count')
+      .waitFor({ state: 'detached' });
     isClean(first(), second());
   });
 
@@ -275,7 +278,7 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
 
   it('validates the settings form per field, applies valid settings on both nodes, and rolls them back', async () => {
     const { page } = first();
-    await first().goTo('settings');
+    await first().goTo('call-settings');
     await page.getByLabel('医院名称（中文）').fill('仁和医院');
     await page.getByLabel('话后处理时长').fill('4000');
     const save = page.getByRole('button', { name: '校验并启用' });

@@ -26,8 +26,7 @@ async function logIn(browser: PanelBrowser, role: string): Promise<void> {
 }
 
 async function openOwnAccount(browser: PanelBrowser): Promise<void> {
-  await browser.goTo('settings');
-  await browser.page.getByRole('tab', { name: /My account|我的账号/ }).click();
+  await browser.goTo('my-account');
   await browser.page.locator('.ant-table').waitFor();
 }
 

@@ -12,12 +12,19 @@ export class PanelUser {
     this.page = page;
   }
 
-  /** Follows the menu, such as `System` and `Nodes`. A badge may follow either name. */
-  async open(entry: string, tab?: string): Promise<void> {
-    const link = (navigation: string, name: string): Locator =>
-      this.page.getByRole('navigation', { name: navigation }).getByRole('link', { name });
-    await link('Main navigation', entry).click();
-    if (tab !== undefined) await link('Pages of this section', tab).first().click();
+  /** Follows the menu, such as `Site` and `Nodes`. The pages of an entry that the menu lacks are in Settings. */
+  async open(entry: string, page?: string): Promise<void> {
+    const menu = this.page.getByRole('navigation', { name: 'Main navigation' });
+    const link = (name: string): Locator => menu.getByRole('link', { name });
+    await link('Settings').waitFor();
+    const isRow = entry === 'Settings' || (await link(entry).count()) === 0;
+    await link(isRow ? 'Settings' : entry).click();
+    if (page === undefined) return;
+    const links = this.page.locator(isRow ? '.settings-rows' : '.page-tabs');
+    await links
+      .getByRole('link', { name: new RegExp(`^${page}`) })
+      .first()
+      .click();
   }
 
   /** A dialog comes last in the document, so its button wins over one of the same name on the page. */

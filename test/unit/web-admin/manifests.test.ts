@@ -58,34 +58,35 @@ spec('feature manifests', (it) => {
   });
 
   it('declare nothing twice', () => {
-    const pages = [...folders].flatMap(
+    const routes = [...folders].flatMap(
       (folder) => read(`${folder}/ui/feature.ts`).match(/route: '.*'/g) ?? [],
     );
-    const keys = [...FEATURES.flatMap(keysOf), ...pages];
+    const keys = [...FEATURES.flatMap(keysOf), ...routes];
     assert.equal(
       keys.filter((key, index) => keys.indexOf(key) !== index),
       [],
     );
   });
 
-  it('have at most 60 pages, and each section belongs to a page of its menu entry', () => {
-    const all = [...folders]
-      .flatMap((folder) =>
-        read(`${folder}/ui/feature.ts`)
-          .split(/(?=route: ')/)
-          .slice(1),
-      )
-      .map((text) =>
-        ['route', 'entry', 'partOf'].map((key) => new RegExp(`${key}: '(.*?)'`).exec(text)?.[1]),
-      );
-    const pages = new Map(
-      all.flatMap(([route, entry, host]) => (host === undefined ? [[route, entry] as const] : [])),
-    );
-    assert.ok(pages.size > 0 && pages.size <= 60, `${String(pages.size)} pages: merge some with partOf`);
+  const pages = [...folders].flatMap((folder) =>
+    read(`${folder}/ui/feature.ts`)
+      .split(/(?=route: ')/)
+      .slice(1),
+  );
+
+  it('have a sentence for each page that may be a row of Settings', () => {
+    const rows = pages.filter((text) => /group: '|entry: '(compliance|outreach)'/.test(text));
+    assert.ok(rows.length > 20);
     assert.equal(
-      all.filter(([route, entry, host = route]) => pages.get(host) !== entry),
+      rows.filter((text) => !text.includes('about: ')),
       [],
     );
+  });
+
+  it('name the same optional features in both runtimes', () => {
+    const needed = pages.flatMap((text) => /needs: '(.*?)'/.exec(text)?.[1] ?? []);
+    const declared = FEATURES.flatMap((feature) => Object.keys(hooksOf(feature).inUse ?? {}));
+    assert.equal([...new Set(needed)].toSorted(), [...new Set(declared)].toSorted());
   });
 
   it('provide each hook of the screen pop once', () => {

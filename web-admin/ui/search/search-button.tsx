@@ -3,7 +3,7 @@ import { QuestionCircleOutlined, SearchOutlined } from '@ant-design/icons';
 import { Input } from 'antd';
 import { useId, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
-import { ENTRIES } from '../entries.ts';
+import { ENTRY_ICONS } from '../entries.ts';
 import { useTexts } from '../i18n.tsx';
 import { Dialog } from '../layout.tsx';
 import { useShortcut } from '../shortcuts.tsx';
@@ -20,7 +20,7 @@ function reveal(option: HTMLElement | null): void {
 
 function ResultText({ result }: { readonly result: Result }): ReactNode {
   const t = useTexts();
-  const Icon = ENTRIES.find(({ name }) => name === result.entry)?.icon ?? QuestionCircleOutlined;
+  const Icon = result.entry === 'manual' ? QuestionCircleOutlined : ENTRY_ICONS[result.entry];
   return (
     <>
       <Icon aria-hidden />

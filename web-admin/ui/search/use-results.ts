@@ -1,14 +1,14 @@
 /** Collects what Ctrl-K can find from the manifests of the user's pages, and from the manual. */
 import { useQueries, useQuery } from '@tanstack/react-query';
-import type { EntryName } from '../entries.ts';
+import type { EntryName } from '../../navigation/model/plan-menu.ts';
 import type { FoundRecord, Page } from '../feature.ts';
 import { codeText, useI18n, useTexts } from '../i18n.tsx';
 import { MANUAL_ROOT, manualUrl } from '../manual/help-link.tsx';
-import type { TextKey } from '../messages.ts';
-import { LANGUAGES, listLoadedMessages, loadTexts } from '../page-texts.ts';
+import type { TextKey, Translator } from '../messages.ts';
 import { hasRole, useSite } from '../site-context.ts';
-import { useListedPages } from '../use-pages.ts';
+import { useAllowedPages, useListedPages, useMenu } from '../use-pages.ts';
 import { useTranslator } from '../use-translator.ts';
+import { inAllLanguages, usePageSearch, type PageMatch } from './use-page-search.ts';
 import { normalise, rank, type Searchable } from './rank.ts';
 
 const SECTIONS_MAX = 8;
@@ -29,41 +29,46 @@ interface Results {
   readonly failed: readonly TextKey[];
 }
 
-function inAllLanguages(key: TextKey): string[] {
-  return listLoadedMessages().map((texts) => texts[key]);
+/** Returns a function that describes a page, or a setting on it. A row of Settings is found there, whatever its entry. */
+function usePageResult(): (match: PageMatch) => Result {
+  const t = useTexts();
+  const { rows } = useMenu();
+  return ({ page, label }) => {
+    const entry = rows.some((row) => row.page === page) ? 'settings' : page.entry;
+    return {
+      ...describe(t, label ?? page.title, label === undefined ? `menu.${entry}` : page.title),
+      key: page.route,
+      path: page.route,
+      entry,
+      kind: label === undefined ? 'finder.page' : 'finder.setting',
+    };
+  };
 }
 
-function usePagesAndActions(): readonly Result[] {
-  const t = useTexts();
-  const { account } = useSite();
-  const pages = useListedPages();
-  const describe = (title: TextKey, parent: TextKey) => ({
+function describe(t: Translator['t'], title: TextKey, parent: TextKey) {
+  return {
     title: t(title),
     detail: t(parent) === t(title) ? '' : t(parent),
     names: inAllLanguages(title),
     context: inAllLanguages(parent),
-  });
-  return [
-    ...pages.map(({ route, title, entry }): Result => ({
-      ...describe(title, `menu.${entry}`),
-      key: route,
-      path: route,
-      entry,
-      kind: 'finder.page',
-    })),
-    ...pages.flatMap(({ route, title: parent, entry, actions = [] }) =>
-      actions
-        .filter(({ roles }) => roles === undefined || hasRole(account, ...roles))
-        .map(({ title, path = route }): Result => ({
-          ...describe(title, parent),
-          key: `${route} ${title}`,
-          path,
-          entry,
-          kind: 'finder.action',
-          action: title,
-        })),
-    ),
-  ];
+  };
+}
+
+function useActions(): readonly Result[] {
+  const t = useTexts();
+  const { account } = useSite();
+  return useListedPages().flatMap(({ route, title: parent, entry, actions = [] }) =>
+    actions
+      .filter(({ roles }) => roles === undefined || hasRole(account, ...roles))
+      .map(({ title, path = route }): Result => ({
+        ...describe(t, title, parent),
+        key: `${route} ${title}`,
+        path,
+        entry,
+        kind: 'finder.action',
+        action: title,
+      })),
+  );
 }
 
 function manualResult(path: string, title: string, detail: string): Result {
@@ -126,18 +131,12 @@ export function useResults(typed: string): Results {
   const site = useSite();
   const translator = useTranslator();
   const text = normalise(typed);
-  // A page is also found by its name in the other language, which nothing else needs.
-  const languages = useQuery({
-    queryKey: ['finder', 'languages'],
-    queryFn: () => Promise.all(LANGUAGES.map(loadTexts)),
-  });
-  const own = [...usePagesAndActions(), ...useGuides()];
+  const listed = useListedPages();
+  const toResult = usePageResult();
+  const own = [...listed.map((page) => toResult({ page })), ...useActions(), ...useGuides()];
+  const { matches, isLoading, pinyin } = usePageSearch(useAllowedPages(), text);
   const manual = useManualSections(text);
-  const pages = useListedPages().filter(({ finder }) => finder !== undefined);
-  const pinyin = useQuery({
-    queryKey: ['finder', 'pinyin'],
-    queryFn: async () => ({ match: (await import('./pinyin.ts')).matchPinyin }),
-  });
+  const pages = listed.filter(({ finder }) => finder !== undefined);
   const lists = useQueries({
     queries: pages.map((page) => ({
       queryKey: ['finder', page.route],
@@ -156,11 +155,12 @@ export function useResults(typed: string): Results {
     .filter((_, at) => [lists[at], lookUps[at]].some((query) => query?.isError === true))
     .map(({ title }) => title)
     .concat(manual.failed);
+  const best = rank([...distinct.values()], text, pinyin.data?.match);
+  // Single settings, and pages that are not the user's job, follow what the user works with.
+  const rest = matches.map(toResult).filter(({ key }) => best.every((one) => one.key !== key));
   return {
-    results:
-      text === '' ? own : [...rank([...distinct.values()], text, pinyin.data?.match), ...manual.results],
-    isLoading:
-      manual.isLoading || [languages, pinyin, ...lists, ...lookUps].some(({ isPending }) => isPending),
+    results: text === '' ? own : [...best, ...rest, ...manual.results],
+    isLoading: isLoading || manual.isLoading || [...lists, ...lookUps].some(({ isPending }) => isPending),
     failed: pinyin.isError ? [...failed, 'finder.pinyin'] : failed,
   };
 }

@@ -20,6 +20,14 @@ export type Parts = PartsOf<typeof NEEDS>;
 export const campaigns = defineFeature(NEEDS, {
   routes,
   messages,
+  hooks: () => ({
+    inUse: {
+      campaigns: 'SELECT 1 FROM campaigns',
+      reminders: "SELECT 1 FROM campaigns WHERE kind NOT IN ('broadcast', 'clinic')",
+      broadcasts: "SELECT 1 FROM campaigns WHERE kind = 'broadcast'",
+      outcomes: 'SELECT 1 FROM attendance_days',
+    },
+  }),
   approvals: {
     broadcast: {
       ...CAMPAIGN_APPROVALS.broadcast,

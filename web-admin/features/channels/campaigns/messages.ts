@@ -2,7 +2,11 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'nav.remindersTab': { en: 'Reminders and cancellations', zh: '提醒与停诊' },
+  'about.broadcasts': { en: 'Send one notice to many patients at once.', zh: '向一批患者同时发送通知。' },
+  'about.reminders': {
+    en: 'Remind patients of appointments by SMS or phone.',
+    zh: '通过短信或电话提醒患者按时就诊。',
+  },
   'nav.reminders': { en: 'Reminders', zh: '就诊提醒' },
   'nav.broadcasts': { en: 'Broadcasts', zh: '区域通知' },
   'nav.callLists': { en: 'Call lists', zh: '外呼任务' },

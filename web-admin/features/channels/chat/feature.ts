@@ -8,4 +8,10 @@ export type Parts = PartsOf<typeof NEEDS>;
 export const chat = defineFeature(NEEDS, {
   routes,
   messages,
+  hooks: () => ({
+    inUse: {
+      chat: "SELECT 1 FROM config_versions WHERE kind = 'chat'",
+      conversations: "SELECT 1 FROM config_versions WHERE kind = 'chat'",
+    },
+  }),
 });

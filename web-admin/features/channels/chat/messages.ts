@@ -2,6 +2,10 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.webChat': {
+    en: 'Let patients chat with agents from the hospital’s website.',
+    zh: '让患者在医院网站上咨询坐席。',
+  },
   'nav.webChat': { en: 'Web chat', zh: '在线咨询' },
   'webChat.help': {
     en: 'The chat on the hospital’s website or in WeChat. A bot answers from public articles, then hands over to an agent.',

@@ -5,4 +5,13 @@ import { routes } from './routes.js';
 const NEEDS = ['context'] as const;
 export type Parts = PartsOf<typeof NEEDS>;
 
-export const clinicCancellations = defineFeature(NEEDS, { routes, messages });
+export const clinicCancellations = defineFeature(NEEDS, {
+  routes,
+  messages,
+  hooks: () => ({
+    inUse: {
+      cancellations: `SELECT 1 FROM config_versions WHERE kind = 'interfaces'
+        UNION ALL SELECT 1 FROM campaigns WHERE kind = 'clinic'`,
+    },
+  }),
+});

@@ -2,6 +2,10 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.clinicCancellations': {
+    en: 'Tell booked patients that a clinic is cancelled.',
+    zh: '医生停诊时通知已预约的患者。',
+  },
   'nav.clinicCancellations': { en: 'Clinic cancellations', zh: '停诊通知' },
   'clinic.help': {
     en: "When a doctor's session is cancelled, each patient is told by SMS, then by an automated call, then by an agent, until the patient has acknowledged it.",

@@ -19,5 +19,8 @@ export type Parts = PartsOf<typeof NEEDS>;
 export const followUp = defineFeature(NEEDS, {
   routes,
   messages,
+  hooks: () => ({
+    inUse: { followUp: 'SELECT 1 FROM follow_up_plans', outcomes: 'SELECT 1 FROM follow_up_enrolments' },
+  }),
   errors: [followUpErrors],
 });

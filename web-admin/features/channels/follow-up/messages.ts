@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.followUp': {
+    en: 'Ask patients how they are after a discharge or visit.',
+    zh: '在出院或就诊后按计划随访患者。',
+  },
   'nav.followUp': { en: 'Follow-up', zh: '随访' },
   'nav.followUpCalls': { en: 'Follow-up calls', zh: '随访电话' },
 

@@ -26,6 +26,7 @@ export const inbox = defineFeature(NEEDS, {
   messages,
   errors: [inboxErrors],
   hooks: ({ context }) => ({
+    inUse: { conversations: 'SELECT 1 FROM conversations' },
     findHandledConversation: async (conversationId, agentId) => {
       const found = await findConversation(context, conversationId);
       return found !== undefined && isHandledBy(found, agentId, context.clock.wallMs()) ? found : undefined;

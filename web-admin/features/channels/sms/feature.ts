@@ -20,5 +20,12 @@ export const sms = defineFeature(NEEDS, {
   routes,
   setUp,
   messages,
+  hooks: () => ({
+    inUse: {
+      sms: `SELECT 1 FROM config_versions WHERE kind = 'sms'
+        UNION ALL SELECT 1 FROM sms_messages
+        UNION ALL SELECT 1 FROM sms_opt_outs`,
+    },
+  }),
   approvals: SMS_APPROVALS,
 });

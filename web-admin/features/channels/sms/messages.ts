@@ -2,6 +2,7 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.sms': { en: 'Send and receive text messages through a gateway.', zh: '通过短信网关收发短信。' },
   'nav.sms': { en: 'SMS', zh: '短信' },
   'sms.help': {
     en: 'Text messages to and from patients. The counts cover the last 24 hours. A message is retried until it expires, unless its number is at fault.',

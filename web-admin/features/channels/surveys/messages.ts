@@ -2,6 +2,7 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.surveys': { en: 'Ask patients to rate a call, chat or visit.', zh: '请患者评价通话、咨询或就诊。' },
   'nav.surveys': { en: 'Surveys', zh: '满意度调查' },
   'surveyTab.results': { en: 'Results', zh: '调查结果' },
   'surveyTab.questionnaires': { en: 'Questionnaires', zh: '问卷' },

@@ -2,6 +2,18 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.myAccount': { en: 'Your password, passkeys and sessions.', zh: '我的密码、通行密钥和登录设备。' },
+  'about.systemInfo': { en: 'The version, layout, time zone and ports.', zh: '版本、部署模式、时区和端口。' },
+  'about.configFile': {
+    en: 'Copy the configuration to a file, or load one.',
+    zh: '将配置导出为文件，或从文件导入。',
+  },
+  'about.callSettings': {
+    en: 'The hospital’s name, wrap-up, emergency timers and codes.',
+    zh: '医院名称、话后处理、急救时限和各类代码。',
+  },
+  'settings.unused': { en: 'Not set up', zh: '未启用' },
+  'settings.search': { en: 'Search settings', zh: '搜索设置' },
   'settings.siteTitle': { en: 'System information', zh: '系统信息' },
   'settings.site': { en: 'Site ID', zh: '站点 ID' },
   'settings.layout': { en: 'Deployment layout', zh: '部署模式' },

@@ -12,6 +12,7 @@ import { insteadOf, version, VersionView } from '../../platform/config-versions/
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
 import { SettingsResponse } from './schemas.js';
+import { listUnused } from './unused-features.js';
 
 /** Reloads the directory after an activation, because the settings contain names that every page shows. */
 async function withDirectoryRefresh(
@@ -32,6 +33,12 @@ export const routes = {
     priority: 'essential',
     response: SettingsView,
     handle: ({ settings }) => settings,
+  }),
+  'GET /api/features': route({
+    summary: 'List the optional features that are not set up and have no data',
+    access: VIEWERS,
+    response: Type.Object({ unused: Type.Array(Type.String()) }),
+    handle: async ({ hooks, pageStore }) => ({ unused: await listUnused(hooks, pageStore) }),
   }),
   'GET /api/settings/versions': route({
     summary: 'Get the active call-handling settings and their version history',

@@ -2,6 +2,10 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.compliance': {
+    en: 'Check the site against the rules, and export the result.',
+    zh: '对照法规自查，并导出结果。',
+  },
   'compliance.title': { en: 'Compliance checks', zh: '合规自查' },
   'compliance.help': {
     en: 'These are live checks of the technical state of this system, as evidence for an assessment. They are not a certification, an assessment result or legal advice.',

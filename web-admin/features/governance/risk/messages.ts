@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.risk': {
+    en: 'Detect toll fraud and abuse, and block numbers.',
+    zh: '发现盗打和滥用，管理号码黑名单。',
+  },
   'nav.risk': { en: 'Fraud and risk', zh: '风险防控' },
   'risk.help': {
     en: 'Calls to an emergency number are never blocked. A blocked, limited or challenged caller can always press 1 for the emergency line.',

@@ -31,6 +31,12 @@ export const sharing = defineFeature(NEEDS, {
   routes,
   setUp,
   messages,
+  hooks: () => ({
+    inUse: {
+      sharing: `SELECT 1 FROM sharing_partners
+        UNION ALL SELECT 1 FROM sharing_agreements`,
+    },
+  }),
   errors: [sharingErrors],
   approvals: {
     sharingAgreement: {

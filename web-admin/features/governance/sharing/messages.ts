@@ -2,6 +2,10 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.sharing': {
+    en: 'Give a partner access to data under an agreement.',
+    zh: '按协议向合作机构提供数据。',
+  },
   'nav.sharing': { en: 'Data sharing', zh: '数据共享' },
   'sharing.help': {
     en: 'An agreement says which data a partner may read, for what purpose, until when and with which consent. It is enforced on every request, and each decision enters the audit log.',

@@ -21,5 +21,12 @@ export const consents = defineFeature(NEEDS, {
   routes,
   setUp,
   messages,
+  hooks: () => ({
+    inUse: {
+      consents: `SELECT 1 FROM config_versions WHERE kind = 'consents'
+        UNION ALL SELECT 1 FROM consent_templates
+        UNION ALL SELECT 1 FROM consents`,
+    },
+  }),
   errors: [consentErrors],
 });

@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.consents': {
+    en: 'Have patients sign consent forms on their phones.',
+    zh: '让患者在手机上签署知情同意书。',
+  },
   'nav.consents': { en: 'Consent forms', zh: '电子签署' },
   'consentTab.forms': { en: 'Forms', zh: '签署记录' },
   'consentTab.templates': { en: 'Templates', zh: '模板' },

@@ -9,4 +9,5 @@ export const desk = defineFeature(NEEDS, {
   routes,
   setUp,
   messages,
+  hooks: () => ({ inUse: { outcomes: 'SELECT 1 FROM bookings' } }),
 });

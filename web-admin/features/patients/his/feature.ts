@@ -25,5 +25,11 @@ export const his = defineFeature(NEEDS, {
   messages,
   errors: [interfaceErrors],
   approvals: HIS_APPROVALS,
-  hooks: (parts) => ({ upgradeChecks: { interfaces: checkInterfaces(parts) } }),
+  hooks: (parts) => ({
+    inUse: {
+      his: `SELECT 1 FROM config_versions WHERE kind = 'interfaces'
+        UNION ALL SELECT 1 FROM his_patients`,
+    },
+    upgradeChecks: { interfaces: checkInterfaces(parts) },
+  }),
 });

@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.interfaces': {
+    en: 'Show callers’ records and book appointments through the HIS.',
+    zh: '对接 HIS，实现来电弹屏和预约挂号。',
+  },
   'nav.interfaces': { en: 'HIS interfaces', zh: 'HIS 接口' },
   'interfaces.help': {
     en: "Connections to the hospital's systems. If one fails, calls are answered as usual and the IVR offers an agent.",

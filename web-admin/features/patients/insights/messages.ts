@@ -1,6 +1,10 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.insights': {
+    en: 'Try the assistant, and see what it could not answer.',
+    zh: '试用智能助手，查看它未能回答的问题。',
+  },
   'nav.insights': { en: 'Insights', zh: '运营分析' },
   'insights.help': {
     en: 'How well the assistant serves patients on the phone and in the chat, and what it should learn next.',

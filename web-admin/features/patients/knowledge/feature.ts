@@ -10,5 +10,6 @@ export const knowledge = defineFeature(NEEDS, {
   routes,
   setUp,
   messages,
+  hooks: () => ({ inUse: { knowledge: 'SELECT 1 FROM article_versions' } }),
   errors: [articleErrors],
 });

@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.knowledge': {
+    en: 'Write the answers that agents and the assistant give.',
+    zh: '编写坐席和智能助手使用的问答与文章。',
+  },
   'nav.knowledge': { en: 'Knowledge base', zh: '知识库' },
   'article.search': { en: 'Search the knowledge base', zh: '搜索知识库' },
   'article.searchHelp': { en: 'Words, pinyin or initials', zh: '关键词、拼音或首字母' },

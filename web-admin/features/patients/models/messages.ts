@@ -1,6 +1,10 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.models': {
+    en: 'Use the hospital’s own language model and voice.',
+    zh: '使用医院自有的大模型和语音合成。',
+  },
   'nav.models': { en: 'Models', zh: '模型' },
   'models.help': {
     en: 'Optional. Connect the hospital’s own OpenAI-compatible servers. If one is slow or fails, the built-in way takes over. A second person approves each server and each use.',

@@ -2,6 +2,10 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.specialties': {
+    en: 'Which clinic the assistant suggests for a complaint.',
+    zh: '智能助手按症状推荐的就诊科室。',
+  },
   'nav.specialties': { en: 'Specialties', zh: '导诊科室' },
   'specialties.help': {
     en: 'The assistant knows the everyday complaints of each specialty. Say where your hospital sees them: the clinics in which patients book, and the queue that takes their calls and chats.',

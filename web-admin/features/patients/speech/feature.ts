@@ -26,7 +26,8 @@ export type Parts = PartsOf<typeof NEEDS>;
 export const speech = defineFeature(NEEDS, {
   routes: { ...routes, ...packRoutes },
   setUp,
-  hooks: ({ speechPacks }) => ({
+  hooks: ({ live, speechPacks }) => ({
+    inUse: { speech: () => live.siteSnapshot().nodes.some((node) => node.speech !== undefined) },
     peerFiles: {
       speechPack: ({ sha256, path = '', offset = 0 }) =>
         speechPacks.read(sha256, path, offset).catch(() => undefined),

@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.speech': {
+    en: 'Transcribe calls, and hear emergencies in what callers say.',
+    zh: '转写通话，并从来电者的话中识别急症。',
+  },
   'transcript.title': { en: 'Transcript', zh: '实时转写' },
   'transcript.stored': { en: 'Transcript', zh: '通话转写' },
   'transcript.caller': { en: 'Caller', zh: '来电人' },
@@ -68,7 +72,6 @@ export const messages = {
     zh: '现在无法转为急救。如果通话处于保持或转接状态，请先恢复通话再试。',
   },
   'keywordAlert.gone': { en: 'The alert has already been dealt with.', zh: '该提醒已被处理。' },
-  'nav.speechTab': { en: 'Speech and models', zh: '语音与模型' },
   'nav.speech': { en: 'Speech', zh: '语音识别' },
   'speech.offTitle': { en: 'Speech recognition is not enabled', zh: '尚未启用语音识别' },
   'speech.offHow': {

@@ -2,7 +2,6 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'nav.callbacksTab': { en: 'Callbacks', zh: '待回电' },
   'nav.voicemail': { en: 'Voicemail', zh: '语音留言' },
   'voicemail.open': { en: 'Open ({count})', zh: '待处理（{count}）' },
   'voicemail.handled': { en: 'Handled', zh: '已处理' },

@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.audit': {
+    en: 'See who did what, and who saw a patient’s data.',
+    zh: '查询谁做了什么、谁查看过患者数据。',
+  },
   'auditPage.title': { en: 'Audit log', zh: '审计日志' },
   'auditPage.search': { en: 'Search', zh: '日志查询' },
   'auditPage.access': { en: 'Recording access', zh: '录音访问查询' },

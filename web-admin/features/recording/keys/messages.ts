@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.keys': {
+    en: 'Key vaults, approval keys, site keys and algorithms.',
+    zh: '密钥库、审批密钥、站点密钥和密码算法。',
+  },
   'nav.keys': { en: 'Keys', zh: '密钥' },
   'vault.help': {
     en: 'Each recording is encrypted to both key vaults, so either can serve playback. Their private keys never leave their tokens.',

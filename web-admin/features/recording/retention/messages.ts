@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.retention': {
+    en: 'How long recordings are kept, and legal holds.',
+    zh: '录音的保存期限和法律保全。',
+  },
   'nav.retention': { en: 'Retention', zh: '保存期限' },
   'retentionClass.emergency': { en: 'Emergency', zh: '急救' },
   'retentionClass.outpatient': { en: 'Outpatient', zh: '门诊' },

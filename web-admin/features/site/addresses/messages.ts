@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.addresses': {
+    en: 'Change the addresses of the nodes and the virtual IPs.',
+    zh: '变更节点地址和虚拟IP。',
+  },
   'nav.addresses': { en: 'IP addresses', zh: 'IP 地址' },
   'addresses.help': {
     en: 'Give machines new addresses, or move a whole location to another subnet. They keep their data and keys. The new addresses are tried first, and nothing changes unless they work.',

@@ -2,6 +2,7 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.hardware': { en: 'Disks, RAID and the UPS.', zh: '磁盘、RAID 和 UPS。' },
   'nav.hardware': { en: 'Hardware', zh: '硬件' },
   'hardware.silent': {
     en: 'The machine does not respond, or runs an older release. Check it under System → Nodes.',

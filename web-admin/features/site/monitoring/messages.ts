@@ -1,6 +1,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.syslogSnmp': {
+    en: 'Report to the hospital’s log server and monitoring.',
+    zh: '对接医院的日志服务器和监控平台。',
+  },
   'nav.syslogSnmp': { en: 'Syslog and SNMP', zh: 'Syslog 与 SNMP' },
   'syslogSnmp.syslog': { en: 'Syslog over TLS', zh: 'Syslog 日志外发（TLS）' },
   'syslogSnmp.syslog.edit': { en: 'Set the syslog server', zh: '设置日志服务器' },

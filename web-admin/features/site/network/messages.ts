@@ -2,6 +2,7 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.network': { en: 'Firewall, DNS and time servers.', zh: '防火墙、DNS 和时间服务器。' },
   'nav.network': { en: 'Network', zh: '网络' },
   'network.machine': { en: 'Machine {host}', zh: '机器 {host}' },
   'network.edit': { en: 'Change the settings', zh: '修改设置' },

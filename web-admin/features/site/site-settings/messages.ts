@@ -2,6 +2,14 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.hospitalLogin': {
+    en: 'Log in with hospital accounts, by LDAP or OpenID Connect.',
+    zh: '通过 LDAP 或 OpenID Connect 使用医院账号登录。',
+  },
+  'about.certificates': {
+    en: 'The panel’s host name and its HTTPS certificate.',
+    zh: '管理面板的主机名及其 HTTPS 证书。',
+  },
   'nav.certificates': { en: 'Host name and certificates', zh: '主机名和证书' },
   'nav.signIn': { en: 'Hospital login', zh: '医院账号登录' },
   'siteSettings.unmanaged': {

@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.agents': {
+    en: 'Which departments and skills each extension serves.',
+    zh: '各分机所属的科室和技能。',
+  },
   'seat.noAgent': { en: 'No agent', zh: '无坐席' },
   'seat.none': {
     en: 'No extensions. Add them under Connections → Phones.',

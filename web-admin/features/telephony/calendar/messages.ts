@@ -1,6 +1,7 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.calendar': { en: 'Holidays and make-up working days.', zh: '节假日和调休工作日。' },
   'nav.calendar': { en: 'Holiday calendar', zh: '节假日日历' },
   'calendar.help': {
     en: 'One calendar for calls, chats, callbacks, forecasts, rosters, ticket deadlines and outreach.',

@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.flows': {
+    en: 'The menus and self-service that callers hear.',
+    zh: '来电者听到的按键菜单和自助服务。',
+  },
   'nav.flows': { en: 'IVR flows', zh: 'IVR 流程' },
   'audit.flowsProposed': { en: 'IVR flows saved', zh: '保存 IVR 流程' },
   'audit.flowsActivated': { en: 'IVR flows activated', zh: '启用 IVR 流程' },

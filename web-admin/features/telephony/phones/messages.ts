@@ -2,6 +2,7 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.phones': { en: 'Add desk phones and their extensions.', zh: '添加话机及其分机号。' },
   'nav.phones': { en: 'Phones', zh: '话机' },
   'devices.saved': { en: 'Saved and applied on every node.', zh: '已保存，并已在所有节点生效。' },
   'devices.pending': {

@@ -2,6 +2,7 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.prompts': { en: 'Greetings, announcements and music on hold.', zh: '欢迎语、提示语和等待音乐。' },
   'prompt.help': {
     en: 'Add prompts for IVR flows, or change the built-in ones. Type a text, or upload an audio file of up to 2 minutes. Changes apply from the next call.',
     zh: '可为 IVR 流程新建提示音，也可修改默认提示音。支持输入文字或上传音频（最长 2 分钟），从下一通来电起生效。',

@@ -2,6 +2,14 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.phrases': {
+    en: 'The words that mark an emergency, a request or a department.',
+    zh: '用于识别急症、意图和科室的词语。',
+  },
+  'about.routing': {
+    en: 'Where each number leads, and which trunk calls out.',
+    zh: '各号码接入何处，外呼使用哪条中继。',
+  },
   'routing.dryRun': { en: 'Dry run', zh: '试运行' },
   'routing.same': {
     en: '{same} of {calls} past calls would be routed the same way',

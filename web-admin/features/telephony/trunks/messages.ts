@@ -2,6 +2,10 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.trunks': {
+    en: 'Connect a carrier or the hospital’s PBX, and test the line.',
+    zh: '接入运营商或医院交换机，并测试线路。',
+  },
   'carrierLine.title': { en: 'Dedicated line', zh: '运营商专线' },
   'carrierLine.help': {
     en: 'The carrier has its own cable or VLAN, or accepts only one address or registration, as many IMS networks do. Both nodes share that address. Without a carrier’s cable, enter the LAN’s port, a free LAN address and the LAN’s gateway.',

@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.people': {
+    en: 'Add or import agents and staff, and manage their accounts.',
+    zh: '新增或导入坐席和员工，管理其账号。',
+  },
   'nav.people': { en: 'People', zh: '人员' },
   'people.search': { en: 'Name, ID, department or status', zh: '姓名、工号、科室或状态' },
   'people.all': { en: 'All people', zh: '全部人员' },

@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.qualifications': {
+    en: 'Licences and training that agents need to take calls.',
+    zh: '坐席上岗所需的证书和培训。',
+  },
   'nav.qualifications': { en: 'Qualifications', zh: '资质与培训' },
   'qualifications.requirements': { en: 'Queue requirements', zh: '队列要求' },
   'qualifications.courses': { en: 'Courses', zh: '培训课程' },

@@ -2,6 +2,7 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'about.quality': { en: 'Score a sample of each agent’s calls.', zh: '抽检坐席的通话并评分。' },
   'nav.quality': { en: 'Quality review', zh: '质检' },
   'quality.own': { en: 'My quality reviews', zh: '我的质检结果' },
   'quality.pending': { en: 'To review', zh: '待质检' },

@@ -1,4 +1,5 @@
 import { staffingErrors } from '#appliance/business/workforce/staffing/errors.js';
+import { HISTORY_DAYS_MIN } from '#appliance/business/workforce/staffing/model/forecast.js';
 import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
 import { routes, setUp } from './routes.js';
@@ -10,5 +11,11 @@ export const staffing = defineFeature(NEEDS, {
   routes,
   setUp,
   messages,
+  hooks: () => ({
+    inUse: {
+      roster: 'SELECT 1 FROM rosters',
+      forecast: `SELECT 1 FROM (SELECT DISTINCT day FROM report_days LIMIT 1 OFFSET ${String(HISTORY_DAYS_MIN - 1)})`,
+    },
+  }),
   errors: [staffingErrors],
 });

@@ -2,7 +2,11 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'nav.forecastTab': { en: 'Forecast and suggestions', zh: '预测与建议' },
+  'about.forecast': {
+    en: 'Forecast calls and agents, once there are two weeks of calls.',
+    zh: '积累两周话务后，预测来电量和所需坐席。',
+  },
+  'about.roster': { en: 'Plan and publish the agents’ shifts.', zh: '编排并发布坐席班表。' },
   'nav.forecast': { en: 'Forecast', zh: '话务预测' },
   'nav.roster': { en: 'Roster', zh: '排班' },
   'nav.ownShifts': { en: 'My shifts', zh: '我的班表' },

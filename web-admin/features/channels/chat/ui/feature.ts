@@ -6,9 +6,12 @@ export const chat: UiFeature = {
   pages: [
     {
       route: 'web-chat',
-      entry: 'connections',
+      entry: 'settings',
+      group: 'connections',
       position: 50,
+      needs: 'chat',
       title: 'nav.webChat',
+      about: 'about.webChat',
       component: lazyPage(() => import('./chat-page.tsx')),
       roles: CHAT_VIEWERS,
     },

@@ -8,9 +8,10 @@ export const clinicCancellations: UiFeature = {
     {
       route: 'clinic-cancellations',
       entry: 'outreach',
-      partOf: 'reminders',
-      position: 12,
+      position: 15,
+      needs: 'cancellations',
       title: 'nav.clinicCancellations',
+      about: 'about.clinicCancellations',
       component: lazyPage(() => import('./cancellations-page.tsx')),
       roles: CAMPAIGN_VIEWERS,
       todo: UnreachableTodo,

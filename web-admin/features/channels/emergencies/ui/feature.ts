@@ -9,7 +9,7 @@ export const emergencies: UiFeature = {
       route: 'emergencies',
       listsPatients: true,
       entry: 'workspace',
-      position: 15,
+      position: 30,
       title: 'nav.emergencies',
       component: lazyPage(() => import('./emergencies-page.tsx')),
       roles: AGENT_ROLES,

@@ -18,6 +18,7 @@ export const inbox: UiFeature = {
       route: 'conversations',
       entry: 'live',
       position: 20,
+      needs: 'conversations',
       title: 'nav.conversations',
       component: lazyPage(() => import('./conversations-page.tsx')),
       roles: SUPERVISOR_ROLES,

@@ -9,9 +9,12 @@ export const sms: UiFeature = {
   pages: [
     {
       route: 'sms',
-      entry: 'connections',
+      entry: 'settings',
+      group: 'connections',
       position: 40,
+      needs: 'sms',
       title: 'nav.sms',
+      about: 'about.sms',
       component: lazyPage(() => import('./sms-page.tsx')),
       roles: SMS_VIEWERS,
       todo: SmsTodo,

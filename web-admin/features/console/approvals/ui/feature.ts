@@ -11,8 +11,9 @@ export const approvals: UiFeature = {
     {
       route: 'approvals',
       entry: 'compliance',
-      position: 20,
+      position: 10,
       title: 'nav.approvals',
+      about: 'about.approvals',
       component: lazyPage(() => import('./approvals-page.tsx')),
       roles: APPROVAL_READERS,
       badge: ApprovalsBadge,

@@ -6,9 +6,11 @@ export const departments: UiFeature = {
   pages: [
     {
       route: 'departments',
-      entry: 'callHandling',
-      position: 3,
+      entry: 'settings',
+      group: 'calls',
+      position: 20,
       title: 'nav.departments',
+      about: 'about.departments',
       component: lazyPage(() => import('./departments-page.tsx')),
       roles: CALL_MANAGERS,
       actions: [{ title: 'departmentPage.add', roles: OPERATOR_ROLES }],

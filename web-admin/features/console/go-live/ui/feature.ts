@@ -7,8 +7,8 @@ export const goLive: UiFeature = {
   pages: [
     {
       route: 'go-live',
-      entry: 'system',
-      position: 25,
+      entry: 'site',
+      position: 70,
       title: 'nav.goLive',
       component: lazyPage(() => import('./go-live-page.tsx')),
       roles: OPERATION_READERS,

@@ -7,8 +7,8 @@ export const outcomes: UiFeature = {
     {
       route: 'outcomes',
       entry: 'reports',
-      partOf: 'reports',
-      position: 15,
+      position: 20,
+      needs: 'outcomes',
       title: 'nav.outcomes',
       component: lazyPage(() => import('./outcomes-page.tsx')),
       roles: OUTCOME_READERS,

@@ -1,4 +1,4 @@
-import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { SITE_STAFF, type UiFeature } from '#web-admin/ui/feature.ts';
 import { OverviewBadge } from './menu-badge.tsx';
 import { OverviewPage } from './overview-page.tsx';
 import { WallPage } from './wall-page.tsx';
@@ -8,8 +8,9 @@ export const overview: UiFeature = {
   pages: [
     {
       route: 'overview',
-      entry: 'overview',
+      entry: 'site',
       position: 10,
+      menuRoles: SITE_STAFF,
       title: 'nav.overview',
       component: OverviewPage,
       isLive: true,

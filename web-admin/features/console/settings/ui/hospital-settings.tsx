@@ -11,6 +11,7 @@ import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useLeaveWarning } from '#web-admin/ui/leave-warning.ts';
@@ -175,7 +176,7 @@ function SettingsForm(props: {
   );
 }
 
-export function HospitalSettings(): ReactNode {
+export default function HospitalSettings(): ReactNode {
   const t = useTexts();
   const { directory, refresh } = useSite();
   const query = useApi('GET /api/settings/versions');
@@ -189,63 +190,65 @@ export function HospitalSettings(): ReactNode {
   const confirmLive = useConfirmLive('settings');
   const mayChange = useHasRole(...OPERATOR_ROLES);
   return (
-    <QueryResult query={query}>
-      {({ status, versions = [] }) =>
-        status === undefined ? (
-          <Alert showIcon type="info" title={t('error.RPC_UNKNOWN_METHOD')} />
-        ) : (
-          <>
-            {status.refused === null ? null : (
-              <Notice
-                type="error"
-                title={t('settings.refused', { version: status.version, problem: status.refused.problem })}
-              />
-            )}
-            <Card size="small">
-              {/* The key resets the form for a new version. Departments are available once call control has responded. */}
-              {directory.departments.length === 0 ? (
-                <Skeleton active />
-              ) : (
-                <SettingsForm key={status.sha256} active={status} mayChange={mayChange} again={again} />
+    <Page title={t('settings.callers')}>
+      <QueryResult query={query}>
+        {({ status, versions = [] }) =>
+          status === undefined ? (
+            <Alert showIcon type="info" title={t('error.RPC_UNKNOWN_METHOD')} />
+          ) : (
+            <>
+              {status.refused === null ? null : (
+                <Notice
+                  type="error"
+                  title={t('settings.refused', { version: status.version, problem: status.refused.problem })}
+                />
               )}
-            </Card>
-            <Card
-              size="small"
-              title={t('routing.versions')}
-              className="gap-above"
-              extra={
-                mayChange ? (
-                  <RollBackButton
-                    versions={versions}
-                    isBusy={isBusy}
-                    rollBack={(insteadOf) => {
-                      send(() =>
-                        confirmLive(callApi('POST /api/settings/roll-back', { query: { insteadOf } })),
-                      );
-                    }}
-                  />
-                ) : null
-              }
-            >
-              {notice}
-              <VersionsTable
-                versions={versions}
-                mayChange={mayChange}
-                activate={(version, insteadOf) => {
-                  send(() =>
-                    confirmLive(
-                      callApi('POST /api/settings/versions/:version/activate', {
-                        params: { version },
-                        query: { insteadOf },
-                      }),
-                    ),
-                  );
-                }}
-              />
-            </Card>
-          </>
-        )
-      }
-    </QueryResult>
+              <Card size="small">
+                {/* The key resets the form for a new version. Departments are available once call control has responded. */}
+                {directory.departments.length === 0 ? (
+                  <Skeleton active />
+                ) : (
+                  <SettingsForm key={status.sha256} active={status} mayChange={mayChange} again={again} />
+                )}
+              </Card>
+              <Card
+                size="small"
+                title={t('routing.versions')}
+                className="gap-above"
+                extra={
+                  mayChange ? (
+                    <RollBackButton
+                      versions={versions}
+                      isBusy={isBusy}
+                      rollBack={(insteadOf) => {
+                        send(() =>
+                          confirmLive(callApi('POST /api/settings/roll-back', { query: { insteadOf } })),
+                        );
+                      }}
+                    />
+                  ) : null
+                }
+              >
+                {notice}
+                <VersionsTable
+                  versions={versions}
+                  mayChange={mayChange}
+                  activate={(version, insteadOf) => {
+                    send(() =>
+                      confirmLive(
+                        callApi('POST /api/settings/versions/:version/activate', {
+                          params: { version },
+                          query: { insteadOf },
+                        }),
+                      ),
+                    );
+                  }}
+                />
+              </Card>
+            </>
+          )
+        }
+      </QueryResult>
+    </Page>
   );
 }

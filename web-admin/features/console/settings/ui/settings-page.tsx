@@ -1,75 +1,66 @@
-/** The settings page: call-handling settings, the user's own account, and the site's fixed setup. */
-import { Card, Tabs } from 'antd';
-import type { ReactNode } from 'react';
-import { useRoute } from 'wouter';
-import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
-import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
-import { Page } from '#web-admin/ui/layout.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { ConfigFileTab } from '../../../telephony/config-file/ui/config-file.tsx';
-import { KEY_HOLDER_ROLES } from '#web-admin/auth/model/key-roles.ts';
-import { OwnApprovalKeys } from '../../../recording/keys/ui/own-approval-keys.tsx';
-import { HospitalSettings } from './hospital-settings.tsx';
-import { OwnAccount } from './own-account.tsx';
-
-/** Roles that may read the call-handling settings (settings/api.ts). */
-const READERS = [...OPERATOR_ROLES, 'supervisor', 'auditor'];
-
-function SetUp(): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
-  const details = [
-    [t('settings.site'), settings.siteId],
-    [t('settings.layout'), codeText(t, 'layout', settings.layout)],
-    [t('settings.zone'), settings.zone],
-    [t('settings.version'), settings.version],
-    [t('settings.adverts'), `${String(settings.advertIntervalMs)} ms`],
-    ...Object.entries(settings.ports).map(
-      ([name, port]) =>
-        [t('settings.portOf', { name: codeText(t, 'portName', name) }), String(port)] as const,
-    ),
-  ] as const;
-  return (
-    <Card size="small">
-      <p className="hint">{t('settings.setUpHelp')}</p>
-      <dl className="details">
-        {details.map(([name, value]) => (
-          <div key={name}>
-            <dt>{name}</dt>
-            <dd>{value}</dd>
-          </div>
-        ))}
-      </dl>
-    </Card>
-  );
-}
+/** Settings: one searchable list of the pages that are no tab of the user's menu. */
+import { RightOutlined, SearchOutlined } from '@ant-design/icons';
+import { Empty, Input, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { useLocation } from 'wouter';
+import { GROUP_NAMES } from '#web-admin/navigation/model/plan-menu.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
+import { usePageSearch } from '#web-admin/ui/search/use-page-search.ts';
+import { useMenu } from '#web-admin/ui/use-pages.ts';
+import './settings.css';
 
 export default function SettingsPage(): ReactNode {
   const t = useTexts();
-  const { account } = useSite();
-  const linked = useRoute('/settings/:tab')[1]?.tab;
-  const own = (
-    <>
-      {hasRole(account, ...KEY_HOLDER_ROLES) ? <OwnApprovalKeys /> : null}
-      <div className="nodes">
-        <OwnAccount />
-      </div>
-    </>
+  const [, navigate] = useLocation();
+  const [typed, setTyped] = useState('');
+  const { rows } = useMenu();
+  const { matches } = usePageSearch(
+    rows.map(({ page }) => page),
+    typed,
   );
-  const hospital = { key: 'hospital', label: t('settings.callers'), children: <HospitalSettings /> };
-  const file = { key: 'file', label: t('configFile.title'), children: <ConfigFileTab /> };
+  const groups = GROUP_NAMES.map((name) => ({
+    name,
+    found: rows.flatMap((row) => {
+      const match = matches.find(({ page }) => page === row.page);
+      return row.group === name && match !== undefined ? [{ ...row, label: match.label }] : [];
+    }),
+  })).filter(({ found }) => found.length > 0);
   return (
-    <Page title={t('nav.settings')}>
-      <Tabs
-        key={linked}
-        {...(linked !== undefined && { defaultActiveKey: linked })}
-        items={[
-          ...(hasRole(account, ...READERS) ? [hospital] : []),
-          { key: 'own', label: t('settings.own'), children: own },
-          { key: 'setUp', label: t('settings.siteTitle'), children: <SetUp /> },
-          ...(hasRole(account, ...OPERATOR_ROLES) ? [file] : []),
-        ]}
-      />
-    </Page>
+    <div className="settings">
+      <PageHead title={t('menu.settings')}>
+        <Input
+          allowClear
+          type="search"
+          prefix={<SearchOutlined aria-hidden />}
+          aria-label={t('settings.search')}
+          placeholder={t('settings.search')}
+          maxLength={60}
+          value={typed}
+          onChange={({ target }) => setTyped(target.value)}
+          onPressEnter={({ nativeEvent }) => {
+            if (typed !== '' && !nativeEvent.isComposing && matches[0]) navigate(`/${matches[0].page.route}`);
+          }}
+        />
+      </PageHead>
+      {groups.length === 0 && <Empty description={t('selection.noMatch')} />}
+      {groups.map(({ name, found }) => (
+        <section key={name} aria-label={t(`settingsGroup.${name}`)}>
+          <h2>{t(`settingsGroup.${name}`)}</h2>
+          <div className="settings-rows">
+            {found.map(({ page: { route, title, about, badge: Badge }, isUnused, label }) => (
+              <a key={route} href={`#/${route}`}>
+                <span>
+                  <b>{t(title)}</b> {Badge && <Badge route="settings" />}
+                  {isUnused && <Tag>{t('settings.unused')}</Tag>}
+                  <span className="hint">{t(label ?? about ?? title)}</span>
+                </span>
+                <RightOutlined aria-hidden />
+              </a>
+            ))}
+          </div>
+        </section>
+      ))}
+    </div>
   );
 }

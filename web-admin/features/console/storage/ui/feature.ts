@@ -6,8 +6,8 @@ export const storage: UiFeature = {
   pages: [
     {
       route: 'storage',
-      entry: 'system',
-      position: 35,
+      entry: 'site',
+      position: 50,
       title: 'nav.storage',
       component: lazyPage(() => import('./storage-page.tsx')),
       roles: STORAGE_VIEWERS,

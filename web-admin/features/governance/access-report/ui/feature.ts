@@ -7,9 +7,9 @@ export const accessReport: UiFeature = {
     {
       route: 'access-report',
       entry: 'compliance',
-      partOf: 'audit',
-      position: 40,
+      position: 32,
       title: 'accessReport.title',
+      about: 'about.accessReport',
       component: lazyPage(() => import('./access-report-page.tsx')),
       roles: AUDIT_READERS,
     },

@@ -7,8 +7,9 @@ export const compliance: UiFeature = {
     {
       route: 'compliance',
       entry: 'compliance',
-      position: 100,
+      position: 20,
       title: 'compliance.title',
+      about: 'about.compliance',
       component: lazyPage(() => import('./compliance-page.tsx')),
       roles: COMPLIANCE_READERS,
     },

@@ -7,9 +7,9 @@ export const cryptoProfile: UiFeature = {
     {
       route: 'cryptography',
       entry: 'compliance',
-      partOf: 'keys',
-      position: 70,
+      position: 54,
       title: 'nav.cryptoProfile',
+      about: 'about.cryptography',
       component: lazyPage(() => import('./profile-page.tsx')),
       roles: KEY_READER_ROLES,
     },

@@ -9,9 +9,9 @@ export const keyRotation: UiFeature = {
     {
       route: 'site-keys',
       entry: 'compliance',
-      partOf: 'keys',
-      position: 65,
+      position: 52,
       title: 'nav.siteKeys',
+      about: 'about.siteKeys',
       component: lazyPage(() => import('./site-keys-page.tsx')),
       roles: ROTATION_ROLES,
     },

@@ -7,8 +7,9 @@ export const risk: UiFeature = {
     {
       route: 'risk',
       entry: 'compliance',
-      position: 90,
+      position: 40,
       title: 'nav.risk',
+      about: 'about.risk',
       component: lazyPage(() => import('./risk-page.tsx')),
       roles: RISK_VIEWERS,
     },

@@ -8,9 +8,12 @@ export const sharing: UiFeature = {
   pages: [
     {
       route: 'sharing',
-      entry: 'compliance',
-      position: 80,
+      entry: 'settings',
+      group: 'compliance',
+      position: 70,
+      needs: 'sharing',
       title: 'nav.sharing',
+      about: 'about.sharing',
       component: lazyPage(() => import('./sharing-page.tsx')),
       roles: SHARING_READERS,
     },

@@ -9,9 +9,12 @@ export const his: UiFeature = {
   pages: [
     {
       route: 'interfaces',
-      entry: 'connections',
+      entry: 'settings',
+      group: 'connections',
       position: 30,
+      needs: 'his',
       title: 'nav.interfaces',
+      about: 'about.interfaces',
       component: lazyPage(() => import('./interfaces-page.tsx')),
       roles: INTERFACE_VIEWERS,
       todo: InterfacesTodo,

@@ -6,9 +6,11 @@ export const insights: UiFeature = {
   pages: [
     {
       route: 'insights',
-      entry: 'assistant',
-      position: 10,
+      entry: 'reports',
+      position: 30,
+      needs: 'insights',
       title: 'nav.insights',
+      about: 'about.insights',
       component: lazyPage(() => import('./insights-page.tsx')),
       roles: INSIGHT_READERS,
     },

@@ -6,9 +6,11 @@ export const knowledge: UiFeature = {
   pages: [
     {
       route: 'knowledge',
-      entry: 'knowledge',
-      position: 10,
+      entry: 'workspace',
+      position: 50,
+      needs: 'knowledge',
       title: 'nav.knowledge',
+      about: 'about.knowledge',
       component: lazyPage(() => import('./knowledge-page.tsx')),
       roles: ARTICLE_READERS,
       actions: [{ title: 'article.new', roles: ARTICLE_EDITORS }],

@@ -8,10 +8,11 @@ export const models: UiFeature = {
   pages: [
     {
       route: 'models',
-      entry: 'assistant',
-      partOf: 'speech',
-      position: 30,
+      entry: 'settings',
+      group: 'assistant',
+      position: 50,
       title: 'nav.models',
+      about: 'about.models',
       component: lazyPage(() => import('./models-page.tsx')),
       roles: MODEL_VIEWERS,
     },

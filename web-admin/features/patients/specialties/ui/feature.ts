@@ -7,9 +7,11 @@ export const specialties: UiFeature = {
   pages: [
     {
       route: 'specialties',
-      entry: 'assistant',
+      entry: 'settings',
+      group: 'assistant',
       position: 20,
       title: 'nav.specialties',
+      about: 'about.specialties',
       component: lazyPage(() => import('./specialties-page.tsx')),
       roles: SPECIALTY_READERS,
       todo: SpecialtiesTodo,

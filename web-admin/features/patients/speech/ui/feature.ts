@@ -8,10 +8,12 @@ export const speech: UiFeature = {
   pages: [
     {
       route: 'speech',
-      entry: 'assistant',
-      position: 28,
+      entry: 'settings',
+      group: 'assistant',
+      position: 40,
+      needs: 'speech',
       title: 'nav.speech',
-      tabTitle: 'nav.speechTab',
+      about: 'about.speech',
       component: lazyPage(() => import('./speech-page.tsx')),
       roles: SPEECH_VIEWERS,
     },

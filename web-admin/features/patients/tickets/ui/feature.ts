@@ -19,8 +19,8 @@ export const tickets: UiFeature = {
     {
       route: 'tickets',
       listsPatients: true,
-      entry: 'tickets',
-      position: 10,
+      entry: 'workspace',
+      position: 40,
       title: 'nav.tickets',
       component: lazyPage(() => import('./tickets-page.tsx')),
       roles: TICKET_READERS,

@@ -6,8 +6,8 @@ export const triage: UiFeature = {
   pages: [
     {
       route: 'triage',
-      entry: 'callHandling',
-      position: 40,
+      entry: 'workspace',
+      position: 60,
       title: 'nav.triage',
       component: lazyPage(() => import('./triage-page.tsx')),
       roles: ['clinician'],

@@ -1,10 +1,10 @@
-/** The rules for accounts, as a section of the People page. */
+/** The rules for accounts. */
 import type { ReactNode } from 'react';
 import { findForbiddenCombination } from '#cluster/schema/roles.ts';
 import type { AccountView } from '#web-admin/auth/session-view.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
-import { Notice } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { TwoPeopleHelp } from './confirmations.tsx';
 
@@ -28,11 +28,10 @@ function NotSeparated({ accounts }: { readonly accounts: readonly AccountView[] 
 
 export default function AccountsPage(): ReactNode {
   const t = useTexts();
-  // The list of people reads the accounts, and reports a failure.
-  const { data = [] } = useApi('GET /api/accounts', { enabled: false });
+  const query = useApi('GET /api/accounts');
   return (
     <Page title={t('nav.accounts')}>
-      <NotSeparated accounts={data} />
+      <QueryResult query={query}>{(accounts) => <NotSeparated accounts={accounts} />}</QueryResult>
       <TwoPeopleHelp />
     </Page>
   );

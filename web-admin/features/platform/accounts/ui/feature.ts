@@ -9,10 +9,11 @@ export const accounts: UiFeature = {
   pages: [
     {
       route: 'accounts',
-      entry: 'team',
-      partOf: 'people',
-      position: 12,
+      entry: 'settings',
+      group: 'people',
+      position: 30,
       title: 'nav.accounts',
+      about: 'about.accounts',
       component: lazyPage(() => import('./accounts-page.tsx')),
       roles: ACCOUNT_READERS,
     },

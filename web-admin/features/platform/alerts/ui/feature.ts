@@ -6,7 +6,7 @@ export const alerts: UiFeature = {
   pages: [
     {
       route: 'alerts',
-      entry: 'system',
+      entry: 'site',
       position: 20,
       menuRoles: SITE_STAFF,
       title: 'nav.alerts',

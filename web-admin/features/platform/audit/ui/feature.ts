@@ -9,6 +9,7 @@ export const audit: UiFeature = {
       entry: 'compliance',
       position: 30,
       title: 'auditPage.title',
+      about: 'about.audit',
       component: lazyPage(() => import('./audit-page.tsx')),
       roles: AUDIT_READERS,
       actions: [{ title: 'auditPage.verification', path: 'audit/verification' }],

@@ -7,9 +7,9 @@ export const seals: UiFeature = {
     {
       route: 'integrity',
       entry: 'compliance',
-      partOf: 'compliance',
-      position: 110,
+      position: 22,
       title: 'nav.seals',
+      about: 'about.integrity',
       component: lazyPage(() => import('./seals-page.tsx')),
       roles: SEAL_READERS,
     },

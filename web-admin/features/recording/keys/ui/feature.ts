@@ -8,8 +8,9 @@ export const keys: UiFeature = {
     {
       route: 'keys',
       entry: 'compliance',
-      position: 60,
+      position: 50,
       title: 'nav.keys',
+      about: 'about.keys',
       component: lazyPage(() => import('./keys-page.tsx')),
       roles: KEY_READER_ROLES,
       todo: WeakPinTodo,

@@ -6,9 +6,8 @@ export const recordingStorage: UiFeature = {
   pages: [
     {
       route: 'recording-storage',
-      entry: 'system',
-      partOf: 'storage',
-      position: 40,
+      entry: 'site',
+      position: 52,
       title: 'nav.recordingStorage',
       component: lazyPage(() => import('./storage-page.tsx')),
       roles: STORAGE_VIEWERS,

@@ -17,8 +17,8 @@ export const recordings: UiFeature = {
   pages: [
     {
       route: 'recordings',
-      entry: 'compliance',
-      position: 10,
+      entry: 'contacts',
+      position: 20,
       title: 'nav.recordings',
       component: lazyPage(() => import('./recordings-page.tsx')),
       roles: REQUESTER_ROLES,

@@ -8,9 +8,11 @@ export const retention: UiFeature = {
   pages: [
     {
       route: 'retention',
-      entry: 'compliance',
-      position: 50,
+      entry: 'settings',
+      group: 'compliance',
+      position: 60,
       title: 'nav.retention',
+      about: 'about.retention',
       component: lazyPage(() => import('./retention-page.tsx')),
       roles: RETENTION_READER_ROLES,
     },

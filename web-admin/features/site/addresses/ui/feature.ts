@@ -6,10 +6,11 @@ export const addresses: UiFeature = {
   pages: [
     {
       route: 'addresses',
-      entry: 'system',
-      partOf: 'network',
-      position: 16,
+      entry: 'settings',
+      group: 'site',
+      position: 20,
       title: 'nav.addresses',
+      about: 'about.addresses',
       component: lazyPage(() => import('./addresses-page.tsx')),
       roles: OPERATOR_ROLES,
     },

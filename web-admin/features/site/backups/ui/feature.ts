@@ -9,7 +9,7 @@ export const backups: UiFeature = {
   pages: [
     {
       route: 'backups',
-      entry: 'recovery',
+      entry: 'site',
       position: 40,
       title: 'nav.backups',
       component: lazyPage(() => import('./backups-page.tsx')),

@@ -5,8 +5,8 @@ export const drStatus: UiFeature = {
   pages: [
     {
       route: 'dr-status',
-      entry: 'recovery',
-      position: 10,
+      entry: 'site',
+      position: 30,
       menuRoles: SITE_OPERATORS,
       title: 'nav.drStatus',
       component: lazyPage(() => import('./dr-status-page.tsx')),

@@ -8,8 +8,8 @@ export const drills: UiFeature = {
   pages: [
     {
       route: 'drills',
-      entry: 'recovery',
-      position: 20,
+      entry: 'site',
+      position: 32,
       title: 'nav.drills',
       component: lazyPage(() => import('./drills-page.tsx')),
       roles: OPERATION_READERS,

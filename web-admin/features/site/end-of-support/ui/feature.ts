@@ -6,9 +6,8 @@ export const endOfSupport: UiFeature = {
   pages: [
     {
       route: 'end-of-support',
-      entry: 'system',
-      partOf: 'upgrade',
-      position: 31,
+      entry: 'site',
+      position: 62,
       title: 'nav.endOfSupport',
       component: lazyPage(() => import('./support-page.tsx')),
       roles: OPERATOR_ROLES,

@@ -8,9 +8,11 @@ export const hardware: UiFeature = {
   pages: [
     {
       route: 'hardware',
-      entry: 'system',
-      position: 17,
+      entry: 'settings',
+      group: 'site',
+      position: 40,
       title: 'nav.hardware',
+      about: 'about.hardware',
       component: lazyPage(() => import('./hardware-page.tsx')),
       roles: OPERATOR_ROLES,
     },

@@ -8,10 +8,11 @@ export const monitoring: UiFeature = {
   pages: [
     {
       route: 'syslog-snmp',
-      entry: 'system',
-      partOf: 'alerts',
-      position: 21,
+      entry: 'settings',
+      group: 'site',
+      position: 50,
       title: 'nav.syslogSnmp',
+      about: 'about.syslogSnmp',
       component: lazyPage(() => import('./monitoring-page.tsx')),
       roles: OPERATOR_ROLES,
     },

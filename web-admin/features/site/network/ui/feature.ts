@@ -8,9 +8,11 @@ export const network: UiFeature = {
   pages: [
     {
       route: 'network',
-      entry: 'system',
-      position: 15,
+      entry: 'settings',
+      group: 'site',
+      position: 10,
       title: 'nav.network',
+      about: 'about.network',
       component: lazyPage(() => import('./network-page.tsx')),
       roles: OPERATOR_ROLES,
     },

@@ -8,8 +8,8 @@ export const nodes: UiFeature = {
   pages: [
     {
       route: 'nodes',
-      entry: 'system',
-      position: 10,
+      entry: 'site',
+      position: 15,
       menuRoles: SITE_OPERATORS,
       title: 'nav.nodes',
       component: lazyPage(() => import('./nodes-page.tsx')),

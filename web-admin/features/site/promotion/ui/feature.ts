@@ -10,8 +10,8 @@ export const promotion: UiFeature = {
   pages: [
     {
       route: 'promotion',
-      entry: 'recovery',
-      position: 30,
+      entry: 'site',
+      position: 34,
       title: 'nav.promotion',
       component: lazyPage(() => import('./promotion-page.tsx')),
       roles: OPERATION_READERS,

@@ -8,8 +8,8 @@ export const upgrade: UiFeature = {
   pages: [
     {
       route: 'upgrade',
-      entry: 'system',
-      position: 30,
+      entry: 'site',
+      position: 60,
       title: 'nav.upgrade',
       component: lazyPage(() => import('./upgrade-page.tsx')),
       roles: OPERATOR_ROLES,

@@ -5,11 +5,12 @@ export const agents: UiFeature = {
   pages: [
     {
       route: 'agents',
-      entry: 'team',
-      partOf: 'people',
-      position: 11,
+      entry: 'settings',
+      group: 'people',
+      position: 20,
       menuRoles: CALL_MANAGERS,
       title: 'nav.staff',
+      about: 'about.agents',
       component: lazyPage(() => import('./agents-page.tsx')),
       isLive: true,
     },

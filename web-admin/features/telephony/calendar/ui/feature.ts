@@ -7,9 +7,11 @@ export const calendar: UiFeature = {
   pages: [
     {
       route: 'calendar',
-      entry: 'callHandling',
-      position: 6,
+      entry: 'settings',
+      group: 'calls',
+      position: 30,
       title: 'nav.calendar',
+      about: 'about.calendar',
       component: lazyPage(() => import('./calendar-page.tsx')),
       roles: CALL_MANAGERS,
       todo: CalendarTodo,

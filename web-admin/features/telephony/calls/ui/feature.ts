@@ -1,4 +1,4 @@
-import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { CALL_MANAGERS, type UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { CALL_READERS, TRACE_READERS } from '../model/roles.ts';
 
@@ -34,6 +34,7 @@ export const calls: UiFeature = {
       route: 'calls',
       entry: 'live',
       position: 15,
+      menuRoles: CALL_MANAGERS,
       title: 'nav.calls',
       component: lazyPage(() => import('./calls-page.tsx')),
       roles: CALL_READERS,

@@ -7,6 +7,7 @@ import { ConfirmButton, SubmitButton } from '#web-admin/ui/buttons.tsx';
 import { PasswordField } from '#web-admin/ui/fields.tsx';
 import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { useSaving, withoutEmpty } from '../../phones/ui/use-devices.ts';
 import type { ConfigFile } from '../schemas.ts';
 
@@ -91,11 +92,13 @@ function Import(): ReactNode {
   );
 }
 
-export function ConfigFileTab(): ReactNode {
+export default function ConfigFilePage(): ReactNode {
   return (
-    <div className="nodes">
-      <Export />
-      <Import />
-    </div>
+    <Page title={useTexts()('configFile.title')}>
+      <div className="nodes">
+        <Export />
+        <Import />
+      </div>
+    </Page>
   );
 }

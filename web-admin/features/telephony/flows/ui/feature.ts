@@ -6,9 +6,11 @@ export const flows: UiFeature = {
   pages: [
     {
       route: 'flows',
-      entry: 'callHandling',
-      position: 20,
+      entry: 'settings',
+      group: 'calls',
+      position: 50,
       title: 'nav.flows',
+      about: 'about.flows',
       component: lazyPage(() => import('./flows-page.tsx')),
       roles: FLOW_READERS,
     },

@@ -8,9 +8,11 @@ export const phones: UiFeature = {
   pages: [
     {
       route: 'phones',
-      entry: 'connections',
-      position: 10,
+      entry: 'settings',
+      group: 'connections',
+      position: 20,
       title: 'nav.phones',
+      about: 'about.phones',
       component: lazyPage(() => import('./phones-page.tsx')),
       roles: DEVICE_READERS,
       actions: [{ title: 'phone.add', roles: OPERATOR_ROLES }],

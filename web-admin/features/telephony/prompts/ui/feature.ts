@@ -6,10 +6,12 @@ export const prompts: UiFeature = {
   pages: [
     {
       route: 'prompts',
-      entry: 'callHandling',
-      position: 50,
+      entry: 'settings',
+      group: 'calls',
+      position: 60,
       menuRoles: CALL_MANAGERS,
       title: 'nav.prompts',
+      about: 'about.prompts',
       component: lazyPage(() => import('./prompts-page.tsx')),
       actions: [{ title: 'prompt.add', roles: OPERATOR_ROLES }],
     },

@@ -7,9 +7,11 @@ export const routing: UiFeature = {
   pages: [
     {
       route: 'routing',
-      entry: 'callHandling',
-      position: 10,
+      entry: 'settings',
+      group: 'calls',
+      position: 40,
       title: 'nav.routing',
+      about: 'about.routing',
       component: lazyPage(() => import('./routing-page.tsx')),
       roles: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
       todo: RoutingTodo,
@@ -17,9 +19,11 @@ export const routing: UiFeature = {
     },
     {
       route: 'phrases',
-      entry: 'callHandling',
-      position: 30,
+      entry: 'settings',
+      group: 'assistant',
+      position: 10,
       title: 'nav.phrases',
+      about: 'about.phrases',
       component: lazyPage(() => import('./phrases-page.tsx')),
       roles: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
     },

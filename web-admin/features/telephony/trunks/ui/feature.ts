@@ -6,10 +6,12 @@ export const trunks: UiFeature = {
   pages: [
     {
       route: 'trunks',
-      entry: 'connections',
-      position: 20,
+      entry: 'settings',
+      group: 'connections',
+      position: 10,
       menuRoles: CALL_MANAGERS,
       title: 'nav.trunks',
+      about: 'about.trunks',
       component: lazyPage(() => import('./trunks-page.tsx')),
       isLive: true,
       actions: [{ title: 'trunk.add', roles: OPERATOR_ROLES }],

@@ -10,9 +10,11 @@ export const people: UiFeature = {
   pages: [
     {
       route: 'people',
-      entry: 'team',
+      entry: 'settings',
+      group: 'people',
       position: 10,
       title: 'nav.people',
+      about: 'about.people',
       component: lazyPage(() => import('./people-page.tsx')),
       roles: SITE_STAFF,
       actions: [

@@ -8,9 +8,11 @@ export const qualifications: UiFeature = {
   pages: [
     {
       route: 'qualifications',
-      entry: 'team',
-      position: 30,
+      entry: 'settings',
+      group: 'people',
+      position: 50,
       title: 'nav.qualifications',
+      about: 'about.qualifications',
       component: lazyPage(() => import('./qualifications-page.tsx')),
       roles: QUALIFICATION_READERS,
       todo: LicenceTodos,

@@ -6,9 +6,11 @@ export const quality: UiFeature = {
   pages: [
     {
       route: 'quality',
-      entry: 'team',
-      position: 40,
+      entry: 'contacts',
+      position: 30,
+      needs: 'quality',
       title: 'nav.quality',
+      about: 'about.quality',
       component: lazyPage(() => import('./quality-page.tsx')),
       roles: REVIEW_READERS,
     },

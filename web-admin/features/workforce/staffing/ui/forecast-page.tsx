@@ -6,7 +6,6 @@ import type { Forecast } from '#appliance/business/workforce/staffing/schemas.ts
 import { sum } from '#cluster/base/lists.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { Title } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { namedOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
@@ -155,9 +154,9 @@ export default function ForecastPage(): ReactNode {
   return (
     <>
       <div className="page-head">
-        <Title>
+        <h1>
           {t('nav.forecast')} {query.data?.isDemo === true ? <Tag>{t('staffing.demo')}</Tag> : null}
-        </Title>
+        </h1>
         <Space size="large">
           <Select
             className="staffing-select"

@@ -7,7 +7,6 @@ import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { Title } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
@@ -142,9 +141,9 @@ export default function SuggestionsPage(): ReactNode {
   };
   return (
     <>
-      <Title>
+      <h1>
         {t('suggestions.title')} {query.data?.isDemo === true ? <Tag>{t('staffing.demo')}</Tag> : null}
-      </Title>
+      </h1>
       {notice}
       {applied === undefined ? null : (
         <Notice type="info" title={t('suggestions.applied', { version: applied })} />

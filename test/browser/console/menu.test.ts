@@ -1,0 +1,256 @@
+/** The menu of each role, Settings, optional features and former addresses. Screenshots are left in artefacts/panel-shots. */
+import { FakeClock } from '#cluster/base/clock.js';
+import { ROLES } from '#cluster/schema/roles.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import { en, zh } from '#test/support/panel/panel-texts.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { openTestStore } from '#test/support/store/test-store.js';
+import { notYet, waitFor } from '#test/support/wait.js';
+import type { TextKey } from '#web-admin/ui/messages.js';
+
+const STAFF = ROLES.filter((role) => role !== 'wallBoard' && role !== 'integration');
+
+/** The menu while every feature is in use. A star marks the home. */
+const MENUS = {
+  agent: '*Workspace Contacts Outreach Settings',
+  pharmacist: '*Workspace Reports Settings',
+  clinician: '*Workspace Outreach Reports Settings',
+  supervisor: 'Workspace *Live Contacts Outreach Reports Site Settings',
+  dutyManager: 'Workspace Live Contacts Outreach Reports *Site Settings',
+  operations: 'Live Contacts Outreach Reports *Site Compliance Settings',
+  systemAdministrator: 'Live Outreach *Site Compliance Settings',
+  complianceOfficer: 'Workspace Contacts Outreach Reports Site *Compliance Settings',
+  auditor: 'Outreach Site *Compliance Settings',
+  securityAdministrator: 'Site *Compliance Settings',
+  auditAdministrator: 'Site *Compliance Settings',
+  'agent supervisor': '*Workspace Live Contacts Outreach Reports Site Settings',
+  'operations dutyManager': 'Workspace Live Contacts Outreach Reports *Site Settings',
+  'dutyManager complianceOfficer': 'Workspace Live Contacts Reports *Site Compliance Settings',
+  'supervisor auditor': 'Workspace *Live Contacts Reports Site Compliance Settings',
+};
+
+/** What bookmarks, alarms, to-dos, the `wardline` command and the HIS's copies of contacts have. Never remove one. */
+const ADDRESSES_OF_1_3 =
+  `access-report accounts addresses agents alerts approvals audit backups broadcasts calendar call-lists
+  calls certificates clinic-cancellations clinics compliance consents contacts conversations cryptography departments dr-status
+  drills emergencies end-of-support flows follow-up follow-up-calls forecast go-live hardware hospital-login insights integrity
+  interfaces keys knowledge missed-calls models my-shifts network nodes outcomes overview patient-reports people phones phrases
+  promotion prompts qualifications quality recording-storage recordings reminders reports retention risk roster routing settings
+  sharing site-keys sms specialties speech storage suggestions supervisor surge surveys syslog-snmp tickets triage trunks upgrade
+  voicemail web-chat audit/search audit/verification audit/access/ID broadcasts/ID clinic-cancellations/ID consents/ID contacts/ID
+  departments/ID interfaces/bulk knowledge/ID/1 nodes/a people/ID people/new-agent phones/ID quality/ID recordings/ID reminders/ID
+  settings/hospital settings/own settings/setUp settings/file sharing/ID tickets/ID trunks/ID`.split(/\s+/);
+
+/** Pages that have nothing to show until the hospital uses their feature. */
+const OPTIONAL =
+  `broadcasts call-lists clinic-cancellations consents conversations follow-up follow-up-calls forecast insights
+  knowledge my-shifts outcomes quality reminders roster surveys`.split(/\s+/);
+
+let pages: PagesBrowser;
+
+const routesOf = (selector: string): Promise<string[]> =>
+  pages.page.evaluate(`[...document.querySelectorAll('${selector}')].map(({ hash }) => hash.slice(2))`);
+
+async function logIn(roles: readonly string[], route: string, language: string): Promise<void> {
+  const { page } = pages;
+  await pages.changeUser(roles, ['reception'], '孙静');
+  await Promise.all([
+    page.waitForResponse('**/api/features'),
+    page.goto(`https://panel.example/?lang=${language}#/${route}`),
+  ]);
+  await page.evaluate("history.replaceState(null, '', '/' + location.hash)");
+  await pages.show({});
+  await page.locator('.menu').waitFor();
+}
+
+async function until(what: string, read: () => Promise<unknown>, wanted: unknown): Promise<void> {
+  await waitFor(`${what} is ${String(wanted)}`, async () => {
+    const found = await read();
+    return found === wanted || notYet(found);
+  });
+}
+
+async function listTabs(): Promise<string[]> {
+  const tabs = await routesOf('.menu a');
+  for (const route of tabs.slice()) {
+    await pages.goTo(route);
+    await pages.page.locator(`.menu a[href="#/${route}"][aria-current=true]`).waitFor();
+    tabs.push(...(await routesOf('.page-tabs a')));
+  }
+  return tabs;
+}
+
+/** Returns the text of each result. */
+async function search(text: string): Promise<string[]> {
+  const { page } = pages;
+  if ((await page.locator('.finder').count()) === 0) await page.keyboard.press('Control+k');
+  await page.locator('.finder input').fill(text);
+  await page.locator('.finder [aria-busy=false]').waitFor({ state: 'attached' });
+  return page.locator('.finder-title').allInnerTexts();
+}
+
+spec('the menu of a site that uses every feature', { deadlineMs: 240_000 }, (it, before) => {
+  before(async (t) => {
+    // Without a store, the node cannot tell which features are unused.
+    pages = await PagesBrowser.open({ roles: ['agent'], width: 1366, height: 768 });
+    t.defer(() => pages.close());
+  });
+
+  it('has at most seven entries for each role, and opens on its home', async () => {
+    assert.ok(STAFF.every((role) => role in MENUS));
+    for (const [roles, menu] of Object.entries(MENUS)) {
+      assert.ok(menu.split(' ').length <= 7);
+      await logIn(roles.split(' '), '', 'en');
+      const read = `[...document.querySelectorAll('.menu a')]
+        .map((one) => (one.hash === location.hash ? '*' : '') + one.title).join(' ')`;
+      await until(`the menu of ${roles}`, () => pages.page.evaluate(read), menu);
+    }
+  });
+
+  it('opens a page for every address of release 1.3, and keeps the record that it names', async () => {
+    const { page } = pages;
+    await logIn(STAFF, 'settings', 'en');
+    // An address that no page has shows the home.
+    const atHome = `${en['nav.seat']} · Wardline`;
+    const open = async (address: string): Promise<string> => {
+      await page.evaluate(
+        `location.hash = '/${address}'; new Promise((done) => addEventListener('hashchange', () => setTimeout(done)))`,
+      );
+      return page.title();
+    };
+    for (const address of ADDRESSES_OF_1_3) {
+      assert.is.not(await open(address), atHome, address);
+      if (address.includes('/ID') && address !== 'trunks/ID')
+        assert.match(page.url(), address.slice(address.indexOf('/ID')), address);
+    }
+    assert.is(await open('no-such-page'), atHome);
+    await pages.goTo('settings/own');
+    await page.getByRole('heading', { name: 'My account' }).waitFor();
+    await page.goBack();
+    assert.not.match(page.url(), /settings\/own|my-account/);
+  });
+
+  for (const [language, texts] of Object.entries({ zh, en }))
+    it(`finds every setting by its Chinese and English name, in ${language}`, async () => {
+      const { page } = pages;
+      await logIn(STAFF, 'settings', language);
+      await page.locator('.settings-rows a[href="#/surveys"]').waitFor();
+      const rows = await page.locator('.settings-rows b').allInnerTexts();
+      const titles = (Object.keys(texts) as TextKey[]).filter((key) =>
+        /^nav\.|\.(\w*title|own|callers)$/i.test(key),
+      );
+      assert.ok(rows.length > 25);
+      for (const row of rows) {
+        const keys = titles.filter((key) => texts[key] === row);
+        const key = keys.find((one) => one.startsWith('nav.')) ?? keys[0]!;
+        for (const name of [zh[key], en[key]])
+          assert.ok((await search(name)).slice(0, 3).includes(row), name);
+      }
+      for (const key of [
+        'settings.wrapUp',
+        'settings.nameZh',
+        'network.timeServers',
+        'webChat.allowedOrigins',
+        'models.deadline',
+        'risk.limits',
+      ] as const)
+        for (const name of [zh[key], en[key]]) assert.ok((await search(name)).includes(texts[key]), name);
+    });
+
+  it("finds a page that is not the role's job, and none that the role may not open", async () => {
+    await logIn(['agent'], 'settings', 'en');
+    assert.equal([await search('Trunks'), await search('Audit log')], [['Trunks'], []]);
+  });
+});
+
+spec('a new site with only the core', { deadlineMs: 240_000 }, (it, before) => {
+  let database: StorePort;
+
+  before({ deadlineMs: 120_000 }, async (t) => {
+    database = await openTestStore(t);
+    await resetStore(database);
+    const clock = new FakeClock({ wallMs: Date.now() });
+    pages = await PagesBrowser.open({ roles: ['agent'], width: 1366, height: 768, database, clock });
+    t.defer(() => pages.close());
+    pages.panel.answers.set('reloadSettings', {});
+  });
+
+  it('has no tab of an unused feature', async () => {
+    const { page } = pages;
+    await logIn(['dutyManager', 'clinician'], 'settings', 'en');
+    await page.getByText('Not set up').first().waitFor();
+    const tabs = await listTabs();
+    assert.ok(tabs.length > 10);
+    assert.equal(
+      tabs.filter((route) => OPTIONAL.includes(route)),
+      [],
+    );
+  });
+
+  it('starts a role whose only work is an unused feature on Settings', async () => {
+    await logIn(['pharmacist'], '', 'en');
+    await pages.page.getByRole('link', { name: /Knowledge base.*Not set up/ }).waitFor();
+    assert.equal(await routesOf('.menu a'), ['settings']);
+  });
+
+  it('has a sentence for each row of Settings, and filters them', async () => {
+    const { page } = pages;
+    for (const [language, suffix] of [
+      ['en', ''],
+      ['zh', '.zh-CN'],
+    ] as const) {
+      await logIn(['dutyManager'], 'settings', language);
+      await page.locator('.settings-rows a[href="#/surveys"]').waitFor();
+      for (const about of await page.locator('.settings-rows .hint').allInnerTexts())
+        assert.match(about, /[.。]$/);
+      await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/settings${suffix}.png` });
+    }
+    assert.equal(await findViolations(page), []);
+    for (const [typed, route] of [
+      ['运营商', 'trunks'],
+      ['jjrrl', 'calendar'],
+      ['wrap-up time', 'call-settings'],
+    ] as const) {
+      await page.getByRole('searchbox').fill(typed);
+      await page.locator('.settings-rows a[href="#/people"]').waitFor({ state: 'detached' });
+      await page.locator(`.settings-rows a[href="#/${route}"]`).waitFor();
+    }
+    await page.keyboard.press('Enter');
+    await page.getByRole('heading', { name: '话务设置' }).waitFor();
+    await page.locator('.page-tabs').getByRole('link', { name: '设置', exact: true }).click();
+    await page.getByRole('searchbox').waitFor();
+  });
+
+  it('adds a feature to the menu as soon as it is set up, or has data', async () => {
+    const { page } = pages;
+    await logIn(['dutyManager'], 'settings', 'en');
+    await page.getByRole('link', { name: /Surveys.*Not set up/ }).click();
+    await page.getByRole('tab').nth(1).click();
+    await page.getByRole('tabpanel').getByLabel('English text').first().fill('How did we do?');
+    await page.getByRole('button', { name: 'Save' }).click();
+    await page.locator('.menu a[href="#/surveys"][aria-current=true]').waitFor();
+    await database.execute(
+      [
+        [
+          `INSERT INTO quality_reviews (call_id, call_wall_ms, talked_ms, agent, department, reviewer, pass_mark, criteria,
+            changed_wall_ms) VALUES ('c', 0, 0, '1001', 'reception', '', 80, '[]', 0)`,
+        ],
+      ],
+      10_000,
+    );
+    await logIn(['dutyManager'], 'contacts', 'en');
+    await page.locator('.page-tabs a[href="#/quality"]').waitFor();
+    assert.not.ok((await routesOf('.menu a')).includes('reminders'));
+  });
+
+  it('hides nothing if the node cannot say what is in use', async () => {
+    await pages.page.route('**/api/features', (route) => route.fulfill({ status: 500, body: '' }));
+    await logIn(['pharmacist'], '', 'en');
+    await pages.page.locator('.menu a[href="#/knowledge"]').waitFor();
+    assert.equal(await routesOf('.menu a'), ['knowledge', 'insights', 'settings']);
+  });
+});
