@@ -95,7 +95,11 @@ async function callBack(site: NightShift, contact: Contact): Promise<void> {
   else if (!isAnswered) site.busy.add(PATIENT);
   const agent = await site.pickUp(AGENT);
   if (isAnswered) await talk(site, agent, await site.pickUp(PATIENT), contact);
-  else if (forward !== undefined) await site.timeUntil(() => agent.state === 'over');
+  else if (forward !== undefined) {
+    await site.timeUntil(() => agent.state === 'over' || site.control.calls.states[0]?.name === 'talking');
+    // The agent hears the hospital's own announcement, and hangs up as on a mailbox.
+    if (agent.state !== 'over') await site.bye(agent);
+  }
   site.busy.clear();
   site.forwards.delete(PATIENT);
 }
@@ -143,12 +147,6 @@ async function play(rng: Rng, store: StorePort): Promise<string | undefined> {
       owed = { ...owed, entry: 'toDo' };
     const worstEarlier = Math.max(0, ...entries.slice(0, -1).map((one) => ranks.indexOf(one)));
     const waiting = site.callbacks.filter(({ isGivenUp }) => isGivenUp !== true).length;
-    // Without Diversion, the copy of a redialled leg is a caller like any other (ADR 159), so the story ends with the bounds.
-    if (forward?.hasDiversion === false && site.loopAlarms.includes('externalMayLoop')) {
-      const isBounded = entries.length >= calls && entries.length <= calls + 1 && site.channels === 0;
-      const isOwed = waiting >= Math.min(1, owed.callbacks) && waiting <= 2;
-      return isBounded && isOwed ? undefined : JSON.stringify({ owed, waiting, entries, story });
-    }
     // Each entry raises at most one alarm, so no copy of a call may have one.
     const isRight =
       all.length === calls &&

@@ -27,6 +27,7 @@ export interface AcdBridgeOptions {
   readonly seats: { setNotReadyAfterMisses(seatId: string): void };
   readonly blf: { scheduleUpdate(): void };
   readonly externalLines: { reviewSoon(): void };
+  readonly copies: { waitsForExternal(call: CallState): boolean };
   readonly callbacks: {
     /** Returns whether the effect concerned a callback request. */
     onDispatch(effect: Extract<DispatchEffect, { readonly callId: string }>): boolean;
@@ -174,10 +175,14 @@ export class AcdBridge implements QueueServices {
       call.announce(prompts.spoken('callbackOffer'), 'wait');
   }
 
-  /** Without a number, or for another node's caller, the ACD asks again later in case that has changed. */
+  /** Without a number, for another node's caller or for a possible copy, the ACD asks again later in case that has changed. */
   #ringExternal(call: CallState): void {
-    const { telephony, externalLines } = this.#options;
-    if (telephony.emergencyExternal.trunkIds.length === 0 || isOfferedByOtherNode(call))
+    const { telephony, externalLines, copies } = this.#options;
+    if (
+      telephony.emergencyExternal.trunkIds.length === 0 ||
+      isOfferedByOtherNode(call) ||
+      copies.waitsForExternal(call)
+    )
       this.externalFailed(call.callId);
     else externalLines.reviewSoon();
   }

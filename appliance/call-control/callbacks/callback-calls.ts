@@ -25,6 +25,8 @@ export interface CallbackCallsOptions {
   readonly acd: Pick<Acd, 'state'>;
   readonly dialPlan: Pick<DialPlan, 'readPresented'>;
   readonly trunkSelector: TrunkSelector;
+  /** A call that may be a copy of Wardline's own takes the place of no callback. */
+  readonly copies: { isAttached(call: CallState): boolean };
   readonly publishCallbackOver: CallbackServiceOptions['publishCallbackOver'];
   readonly log: Log;
 }
@@ -132,6 +134,11 @@ export class CallbackCalls {
 
   /** Cancels the callbacks to a caller who has called again, and returns the queue position for the new call. */
   inheritPosition(state: CallState, queuePosition: QueuePosition): QueuePosition {
+    const { party } = state.caller;
+    if (party.kind === 'trunk' && this.#options.copies.isAttached(state))
+      return this.awaitsEmergency(party)
+        ? { ...queuePosition, trigger: queuePosition.trigger ?? 'lost' }
+        : queuePosition;
     return this.#options.callbacks.inheritPosition(
       state,
       queuePosition,
@@ -172,13 +179,14 @@ export class CallbackCalls {
    * @param exceptId An ended call to ignore.
    */
   #findCaller(number: string, exceptId?: string): CallSession | undefined {
-    const { calls, callbacks } = this.#options;
+    const { calls, callbacks, copies } = this.#options;
     return calls.find(
       (state) =>
         state.callId !== exceptId &&
         state.direction === 'inbound' &&
         (state.name === 'talking' || state.queuePosition !== undefined) &&
-        callbacks.isForCaller({ number }, state),
+        callbacks.isForCaller({ number }, state) &&
+        !copies.isAttached(state),
     );
   }
 

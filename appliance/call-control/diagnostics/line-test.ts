@@ -12,7 +12,7 @@ import type { Telephony, TelephonyTrunk } from '#cluster/schema/telephony.js';
 import { getDevice } from '#firmware-config/changes/change-devices.js';
 import { createMatcher } from '#firmware-config/derive/media-networks.js';
 import { planProbe } from '#firmware-config/derive/trunk-requests.js';
-import { OUTSIDE_NUMBER } from '../emergency/duty-mobile-test.js';
+import { OUTSIDE_NUMBER } from '../emergency/model/own-legs.js';
 import { findEndpoint } from '../media/sdp/endpoint.js';
 import type { LegEvent, SignallingPort } from '../ports/signalling-port.js';
 import type { TrunkCapacity } from '../trunks/trunk-capacity.js';

@@ -13,6 +13,7 @@ import type { LegEvent, RefusalDetails, SignallingPort } from '../ports/signalli
 import type { DestinationResolver } from '../routing/destination-resolver.js';
 import type { TrunkSelector } from '../trunks/trunk-selector.js';
 import type { ExternalLines } from './external-lines.js';
+import { OUTSIDE_NUMBER } from './model/own-legs.js';
 import type { OwnCalls } from './own-calls.js';
 import type { OwnLegList } from './own-leg-list.js';
 
@@ -31,11 +32,6 @@ export interface DutyMobileTestOptions extends AcceptancePromptOptions {
   readonly signalling: Pick<SignallingPort, 'call' | 'end' | 'lastSentSdp' | 'renegotiate'>;
 }
 
-/**
- * An emergency presents the patient's number, which some carriers refuse, so the test must present an outside number too. This one is
- * a service number of China Mobile, and belongs to no subscriber.
- */
-export const OUTSIDE_NUMBER = '+8613800138000';
 const NO_ANSWER = new Set([480, 487]);
 
 type Called = DutyMobileResult & { readonly refusal?: RefusalDetails | undefined };
@@ -116,7 +112,7 @@ export class DutyMobileTest {
     const leg = ownLegs.local.find((one) => one.legId === legId);
     if (leg !== undefined && called.outcome === 'accepted') ownCalls.tell({ what: 'accepted', leg });
     ownLegs.followTest({ ...call, name: 'ended' });
-    return ownCalls.hasReturned(legId) ? { outcome: 'loops' } : called;
+    return (await ownCalls.hasReturned(legId)) ? { outcome: 'loops' } : called;
   }
 
   async #call(call: CallState, { media: profile, ...route }: Route): Promise<Called> {

@@ -19,6 +19,7 @@ import { hasTalked } from '../calls/model/call-outcome.js';
 import type { CallOrigin, CallState, EmergencyOutcome as CallOutcome } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import { isOfferedByOtherNode } from '../calls/model/tie-trunk.js';
+import type { PossibleCopies } from './possible-copies.js';
 
 interface EmergencyFeedOptions {
   readonly events: CallEvents;
@@ -26,6 +27,7 @@ interface EmergencyFeedOptions {
   readonly normalise: (number: string) => string;
   readonly findExtension: (seatId: string) => string | undefined;
   readonly findAgentId: (seatId: string) => string | undefined;
+  readonly copies: Pick<PossibleCopies, 'isAttached'>;
   readonly report: (report: EmergencyReport<NewEmergency>) => void;
   readonly clock: Clock;
 }
@@ -99,6 +101,11 @@ export class EmergencyFeed {
       this.#options.report({ entry: { ...this.#describe(call), reason: 'rejected' } });
   }
 
+  /** Lists a call that was taken for a copy of Wardline's own, and is not one. It may have ended. */
+  list(call: CallState): void {
+    if (isUrgent(call)) this.#options.report({ entry: this.#describe(call) });
+  }
+
   /** Returns what a word about an ended call applies to. After a takeover, the call is known from its waiting callback. */
   findEnded(callId: string): EndedEmergency | undefined {
     const {
@@ -120,6 +127,7 @@ export class EmergencyFeed {
   }
 
   #follow(call: CallState): void {
+    if (this.#options.copies.isAttached(call)) return;
     const { callId, name, answeredWallMs, callback, openedWallMs } = call;
     const last = this.#reports.get(callId);
     const next = this.#decide(call, last);

@@ -1,56 +1,53 @@
 /**
  * Recognises a call of Wardline's own that a forwarded number has sent back, on either node (ADR 159).
  *
- * Only a call that the carrier's headers identify is rejected. One that merely has a fitting caller number is checked: it hears
- * ringback while Wardline cancels its own leg. A copy ends with that leg. A real caller stays and is routed, and the leg is dialled
- * again. Any other call is routed at once, and is only watched.
- *
- * Anyone can forge a caller number and hang up. So an emergency's ringing is checked once, and resumes whatever the verdict.
+ * Only a call that the carrier's headers identify is rejected, and only then is our leg ended. Anyone can forge a caller number,
+ * and a ward or a family shares one, so any other call is routed and watched (possible-copies.ts).
  */
 import type { Clock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { Log } from '#cluster/base/log.js';
 import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
-import type { CallEventMap, CallEvents } from '../calls/call-events.js';
-import type { CallRegistry } from '../calls/call-registry.js';
-import type { LegClaims, LegOwner } from '../calls/leg-router.js';
+import type { LegOwner } from '../calls/leg-router.js';
 import type { IncomingCall, SignallingPort } from '../ports/signalling-port.js';
 import { isOwnCallerId } from '../routing/model/own-caller-id.js';
-import { isToExternal, weighEvidence, type Evidence, type OwnLeg } from './model/own-legs.js';
-import { CARRIER_MS, type OwnLegList } from './own-leg-list.js';
+import {
+  CARRIER_MS,
+  isToExternal,
+  OUTSIDE_NUMBER,
+  SETTLE_MS,
+  weighEvidence,
+  type Echo,
+  type Ending,
+  type Evidence,
+  type OwnLeg,
+} from './model/own-legs.js';
+import type { OwnLegList } from './own-leg-list.js';
+import { PossibleCopies, type PossibleCopiesOptions } from './possible-copies.js';
 
 export interface OwnCallNews {
   /**
-   * - check: the leg's node is to cancel it.
    * - looped: the carrier's headers say that the leg has come back.
-   * - echoed: a call with a fitting caller number has ended during the check.
    * - diverted: its number is forwarded to the hospital.
-   * - suspected: a call that was routed has begun and ended with the leg.
+   * - doubted: a call is attached to the leg of a test.
    * - accepted: a person has taken the leg.
    */
-  readonly what: 'check' | 'looped' | 'echoed' | 'diverted' | 'suspected' | 'accepted';
+  readonly what: 'looped' | 'diverted' | 'doubted' | 'accepted' | Ending;
   readonly leg: OwnLeg;
-  /** The caller number of the copy. */
+  /** The number of the call that has ended with the leg. */
   readonly caller?: string;
 }
 
-export interface OwnCallsOptions {
+export interface OwnCallsOptions extends Pick<PossibleCopiesOptions, 'events' | 'calls' | 'onReal'> {
   readonly telephony: Pick<Telephony, 'emergencyExternal' | 'trunks'>;
-  readonly events: CallEvents;
-  readonly calls: Pick<CallRegistry, 'sessions'>;
-  readonly legs: LegClaims & { onLeg: LegOwner['onLeg'] };
-  readonly ownLegs: Pick<OwnLegList, 'all' | 'local' | 'redial' | 'suspectIds' | 'checkedCallIds'>;
+  readonly legs: Pick<LegOwner, 'onLeg'>;
+  readonly ownLegs: Pick<OwnLegList, 'all' | 'local' | 'rootIds'>;
   readonly normalise: (number: string) => string;
   readonly tellPartner: (news: OwnCallNews) => void;
-  readonly signalling: Pick<SignallingPort, 'end' | 'refuse' | 'ringBack'>;
+  readonly signalling: Pick<SignallingPort, 'end' | 'refuse'>;
   readonly clock: Clock;
   readonly log: Log;
-}
-
-export interface Verdicts {
-  onCopy(): void;
-  onReal(): void;
 }
 
 interface Loop {
@@ -58,7 +55,6 @@ interface Loop {
   readonly atMs: number;
   /** The external number as it was configured, if this is that number. */
   readonly external: string | undefined;
-  readonly caller: string | undefined;
   /** How many legs have come back according to the carrier's headers. */
   readonly count: number;
   /** When the last of them did. Weaker evidence must not renew a pause. */
@@ -69,23 +65,29 @@ interface Loop {
 export const LOOP_DETECTED = 482;
 /** The number may be forwarded only while it is busy or unanswered, so it is tried again. */
 const PAUSE_MS = 30_000;
-/** The verdict of a check may come from the partner. */
-const PARTNER_MS = 100;
+/** The most echoes and returned legs that are remembered. */
+const KEPT_MAX = 100;
 const SHOWN_DIGITS = 4;
 
 export class OwnCalls {
   readonly #options: OwnCallsOptions;
   /** Keyed by the number that was dialled. */
   readonly #loops = new Map<string, Loop>();
-  /** The legs of which each routed call may be a copy, keyed by its call ID. */
-  readonly #watched = new Map<string, { readonly legIds: readonly string[]; readonly caller: string }>();
-  /** The legs that have come back. Each explains one call only. */
-  readonly #returnedIds = new Set<string>();
-  readonly #checkedIds = new Set<string>();
+  #echoes: readonly (Echo & { readonly atMs: number })[] = [];
+  /** The legs that have come back. Each explains one rejected call only. */
+  #returnedIds: readonly string[] = [];
+  #doubtedLegId: string | undefined;
+  readonly copies: PossibleCopies;
 
   constructor(options: OwnCallsOptions) {
     this.#options = options;
-    options.events.on('legOver', this.#onLegOver.bind(this));
+    this.copies = new PossibleCopies({
+      ...options,
+      echoes: () => this.#listEchoes(),
+      onEnding: (what, leg, caller) => {
+        this.tell({ what, leg, caller });
+      },
+    });
   }
 
   /** A patient's number can be among them, so only the last digits are shown. */
@@ -104,53 +106,47 @@ export class OwnCalls {
     );
   }
 
-  /** Forgets what was known about legs that have gone, and ends the alarm of a number that a person has answered. */
+  /** Ends the alarm of a number that a person has answered. */
   onLegsChanged(): void {
-    const { all, suspectIds } = this.#options.ownLegs;
-    const isGone = (id: string): boolean => all.every(({ legId }) => legId !== id);
-    for (const ids of [this.#returnedIds, this.#checkedIds])
-      for (const id of ids) if (isGone(id)) ids.delete(id);
-    for (const [callId, { legIds }] of this.#watched) {
-      if (!legIds.every(isGone)) continue;
-      this.#watched.delete(callId);
-      suspectIds.delete(callId);
-    }
-    for (const leg of all) if (leg.phase === 'connected') this.onNews({ what: 'accepted', leg });
+    for (const leg of this.#options.ownLegs.all)
+      if (leg.phase === 'connected' && isToExternal(leg)) this.onNews({ what: 'accepted', leg });
+    this.copies.review();
   }
 
   /**
    * Examines a new call from a trunk.
-   * @returns false if the call is to be routed now. Otherwise it gets one of the verdicts, unless the SIP engine takes it back.
+   * @returns false if the call is to be routed.
    */
-  claims(incoming: IncomingCall, verdicts: Verdicts): boolean {
-    const { ownLegs, signalling, normalise } = this.#options;
+  rejects(incoming: IncomingCall): boolean {
+    const { signalling, normalise } = this.#options;
     const caller = normalise(incoming.claimedNumber);
     const legsWith = this.#weigh(incoming, caller);
-    const returned = legsWith('certain').find(({ legId }) => !this.hasReturned(legId));
+    const returned = legsWith('certain').find(({ legId }) => !this.#returnedIds.includes(legId));
     if (returned !== undefined) {
       signalling.refuse(incoming.legId, LOOP_DETECTED);
-      this.tell({ what: 'looped', leg: returned, caller });
-      verdicts.onCopy();
+      this.tell({ what: 'looped', leg: returned });
       return true;
     }
-    // If several legs fit, the newest is the one whose copy has not been seen yet.
-    const [leg] = [...legsWith('certain'), ...legsWith('likely')].sort(
-      (a, b) => b.sinceWallMs - a.sinceWallMs,
+    for (const leg of legsWith('diverted')) this.tell({ what: 'diverted', leg });
+    const leg = this.copies.watch(
+      incoming.callId,
+      caller,
+      [...legsWith('certain'), ...legsWith('likely')],
+      [...legsWith('diverted'), ...legsWith('possible')],
     );
-    if (leg !== undefined) {
-      this.#check(incoming.legId, { what: 'echoed', leg, caller }, verdicts);
-      return true;
-    }
-    for (const one of legsWith('diverted')) this.tell({ what: 'diverted', leg: one });
-    const legIds = [...legsWith('diverted'), ...legsWith('possible')].map(({ legId }) => legId);
-    if (legIds.length === 0) return false;
-    this.#watched.set(incoming.callId, { legIds, caller });
-    ownLegs.suspectIds.add(incoming.callId);
-    return false;
+    if (leg?.purpose !== 'test') return false;
+    this.tell({ what: 'doubted', leg });
+    // No patient has this number, so it need not ring a seat.
+    if (caller !== OUTSIDE_NUMBER) return false;
+    signalling.refuse(incoming.legId, LOOP_DETECTED);
+    this.copies.onRejected(incoming.callId);
+    return true;
   }
 
-  hasReturned(legId: string): boolean {
-    return this.#returnedIds.has(legId);
+  /** @param legId The leg of a test call that has just ended. A call that is attached to it gets the time to end too. */
+  async hasReturned(legId: string): Promise<boolean> {
+    if (this.#doubtedLegId === legId) await this.#options.clock.sleep(CARRIER_MS + 2 * SETTLE_MS);
+    return this.#returnedIds.includes(legId);
   }
 
   tell(news: OwnCallNews): void {
@@ -158,28 +154,32 @@ export class OwnCalls {
     this.onNews(news);
   }
 
-  onNews({ what, leg, caller }: OwnCallNews): void {
-    const { ownLegs, legs, signalling } = this.#options;
-    const { legId } = leg;
-    const isRingingHere = ownLegs.local.some((one) => one.legId === legId && one.phase === 'ringing');
+  onNews({ what, leg, caller = '' }: OwnCallNews): void {
+    const { ownLegs, legs, signalling, clock } = this.#options;
+    const { legId, number } = leg;
     if (what === 'accepted') {
-      for (const [number, { external }] of this.#loops)
-        if (external !== undefined) this.#loops.delete(number);
-    } else if (what !== 'check') this.#remember(what, leg, caller);
-    else if (isRingingHere) this.#cancel(leg);
-    if (what !== 'looped' && what !== 'echoed') return;
-    this.#returnedIds.add(legId);
-    if (!isRingingHere) return;
-    if (what === 'echoed' && leg.isAwaited === true) {
-      this.#redial(leg);
-      return;
+      for (const [one, { external }] of this.#loops) if (external !== undefined) this.#loops.delete(one);
+      this.#echoes = this.#echoes.filter((echo) => echo.number !== number);
+      this.copies.onAccepted(legId);
+    } else if (what === 'doubted') this.#doubtedLegId = legId;
+    else if (what !== 'late') this.#remember(what, leg);
+    if (what === 'echoed' || what === 'late') {
+      const isLate = what === 'late';
+      // A patient's number that was only passed on says nothing about the copies of another patient.
+      const rootId = isLate || caller === leg.caller ? leg.rootId : undefined;
+      const echo = { number, caller, rootId, isLate, atMs: clock.monotonicMs() };
+      this.#echoes = [...this.#echoes, echo].slice(-KEPT_MAX);
     }
+    if (what === 'looped' || what === 'copied')
+      this.#returnedIds = [...this.#returnedIds, legId].slice(-KEPT_MAX);
+    if (what !== 'looped' || !ownLegs.local.some((one) => one.legId === legId && one.phase === 'ringing'))
+      return;
     signalling.end(legId);
     legs.onLeg({ kind: 'failed', legId, status: LOOP_DETECTED });
   }
 
   #weigh(incoming: IncomingCall, caller: string): (evidence: Evidence) => readonly OwnLeg[] {
-    const { telephony, ownLegs, normalise, clock } = this.#options;
+    const { telephony, ownLegs, normalise } = this.#options;
     const { all } = ownLegs;
     if (all.length === 0) return () => all;
     const { dialled, to, diversions = [] } = incoming;
@@ -188,87 +188,31 @@ export class OwnCalls {
       caller,
       isOwnCallerId: isOwnCallerId(telephony.trunks, caller),
       via: via.filter((number) => number !== normalise(dialled)),
-      wallMs: clock.wallMs(),
     };
-    const loops = this.#listLoops();
-    return (evidence) =>
-      all.filter((leg) => weighEvidence(call, leg, loops.get(leg.number)?.caller) === evidence);
+    const echoes = this.#listEchoes();
+    return (evidence) => all.filter((leg) => weighEvidence(call, leg, echoes) === evidence);
   }
 
-  #check(legId: string, ifCopy: OwnCallNews, verdicts: Verdicts): void {
-    const { legs, signalling, clock } = this.#options;
-    const timer = clock.schedule(CARRIER_MS, () => {
-      legs.release(legId, owner);
-      verdicts.onReal();
-    });
-    const owner: LegOwner = {
-      onLeg: (event) => {
-        if (event.kind !== 'ended') return;
-        timer.cancel();
-        legs.release(legId, owner);
-        if (event.isElsewhere === true) return;
-        this.tell(ifCopy);
-        verdicts.onCopy();
-      },
-    };
-    legs.claim(legId, owner);
-    signalling.ringBack(legId);
-    this.tell({ what: 'check', leg: ifCopy.leg });
-  }
-
-  /** To its call the leg is still ringing, so it keeps its line until the verdict. */
-  #cancel(leg: OwnLeg): void {
-    const { callId, legId, purpose, isAwaited } = leg;
-    const { legs, ownLegs, signalling, clock } = this.#options;
-    if (this.#checkedIds.has(legId)) return;
-    this.#checkedIds.add(legId);
-    if (isAwaited === true) ownLegs.checkedCallIds.add(callId);
-    signalling.end(legId);
-    clock.schedule(CARRIER_MS + PARTNER_MS, () => {
-      // A real caller has interrupted a test, which is not repeated.
-      if (purpose === 'test') legs.onLeg({ kind: 'failed', legId, status: 487 });
-      else this.#redial(leg);
-    });
-  }
-
-  #redial({ callId, legId }: OwnLeg): void {
-    const { calls, ownLegs } = this.#options;
-    ownLegs.redial(() => calls.sessions.get(callId)?.apply({ kind: 'legRedialled', legId }));
-  }
-
-  /** The call keeps its entry and its callback, because a real caller may have hung up at this moment. */
-  #onLegOver({ call, event }: CallEventMap['legOver']): void {
-    const watched = this.#watched.get(call.callId);
-    if (watched === undefined || event.legId !== call.caller.legId || call.answeredWallMs !== undefined)
-      return;
-    const { legIds, caller } = watched;
-    const leg = this.#options.ownLegs.all.find(
-      ({ legId, phase }) => phase === 'over' && legIds.includes(legId),
-    );
-    if (leg !== undefined) this.tell({ what: 'suspected', leg, caller });
-  }
-
-  #remember(
-    what: Exclude<OwnCallNews['what'], 'check' | 'accepted'>,
-    leg: OwnLeg,
-    caller: string | undefined,
-  ): void {
+  #remember(what: 'looped' | 'diverted' | 'copied' | 'echoed', leg: OwnLeg): void {
     const { telephony, clock, log } = this.#options;
     const known = this.#listLoops().get(leg.number);
     const isExternal = isToExternal(leg);
     const certain = isExternal ? 'externalLoops' : 'forwardLoops';
     const doubtful = known?.code ?? (isExternal ? 'externalMayLoop' : undefined);
-    const isDoubtful = what === 'suspected' || (what === 'echoed' && leg.purpose === 'external');
+    const isDoubtful = what === 'echoed' || (what === 'copied' && leg.purpose === 'external');
     log.warn({ call: leg.callId, leg: leg.legId, what }, 'an outside number leads back to the hospital');
     this.#loops.set(leg.number, {
       code: isDoubtful ? doubtful : certain,
       atMs: clock.monotonicMs(),
       external: isExternal ? telephony.emergencyExternal.number : undefined,
-      // A patient's number that was only passed on says nothing about the next copy.
-      caller: caller === undefined || caller === leg.caller ? known?.caller : caller,
       count: (known?.count ?? 0) + Number(what === 'looped'),
       loopedAtMs: what === 'looped' ? clock.monotonicMs() : known?.loopedAtMs,
     });
+  }
+
+  #listEchoes(): readonly Echo[] {
+    const nowMs = this.#options.clock.monotonicMs();
+    return this.#echoes.filter(({ atMs }) => nowMs - atMs < DAY_MS);
   }
 
   #listLoops(): ReadonlyMap<string, Loop> {

@@ -6,7 +6,7 @@ import { guestLegsOf } from '../calls/model/call-guests.js';
 import type { CallState, Target } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import { findTieNodeId } from '../calls/model/tie-trunk.js';
-import type { OwnLeg } from './model/own-legs.js';
+import { CARRIER_MS, type OwnLeg } from './model/own-legs.js';
 
 export interface OwnLegListOptions {
   readonly telephony: Pick<Telephony, 'emergencyExternal' | 'trunks'>;
@@ -19,9 +19,6 @@ export interface OwnLegListOptions {
   readonly clock: Clock;
 }
 
-/** The time in which a carrier passes an INVITE or a CANCEL back to the hospital. An emergency may be held for this long. */
-export const CARRIER_MS = 3000;
-
 type Described = Omit<OwnLeg, 'sinceWallMs'>;
 
 export class OwnLegList {
@@ -29,12 +26,8 @@ export class OwnLegList {
   /** Keyed by leg ID. */
   readonly #local = new Map<string, OwnLeg>();
   #partners: readonly OwnLeg[] = [];
-  /** Applies to the legs that are dialled while `redial` runs. */
-  #marks: Pick<OwnLeg, 'isRedialled'> = {};
-  /** The live calls whose leg to the external number has had its one check. */
-  readonly checkedCallIds = new Set<string>();
-  /** The live calls that may be copies of a leg. */
-  readonly suspectIds = new Set<string>();
+  /** The `rootId` of each live call that may be a copy, keyed by call ID. */
+  readonly rootIds = new Map<string, string>();
 
   constructor(options: OwnLegListOptions) {
     this.#options = options;
@@ -57,12 +50,6 @@ export class OwnLegList {
     this.#options.onChange();
   }
 
-  redial(dial: () => void): void {
-    this.#marks = { isRedialled: true };
-    dial();
-    this.#marks = {};
-  }
-
   /** @param call A call that is not in the registry, and rings only the external number. Pass it as `ended` afterwards. */
   followTest(call: CallState): void {
     this.#follow(call, 'test');
@@ -71,13 +58,12 @@ export class OwnLegList {
   #follow(call: CallState, purpose?: 'test'): void {
     const { clock } = this.#options;
     const hasEnded = call.name === 'ended';
-    if (hasEnded) for (const ids of [this.suspectIds, this.checkedCallIds]) ids.delete(call.callId);
     const current = hasEnded ? [] : this.#describe(call);
     const before = this.local.filter(({ callId }) => callId === call.callId);
     const changed: OwnLeg[] = current.flatMap((leg) => {
       const known = this.#local.get(leg.legId);
       if (known?.phase === leg.phase) return [];
-      return { sinceWallMs: clock.wallMs(), ...this.#marks, ...known, ...leg, ...(purpose && { purpose }) };
+      return { sinceWallMs: clock.wallMs(), ...known, ...leg, ...(purpose && { purpose }) };
     });
     for (const leg of before.filter((one) => current.every(({ legId }) => legId !== one.legId))) {
       // A caller who has hung up may dial again at once, and must not be taken for a copy.
@@ -108,26 +94,24 @@ export class OwnLegList {
     const { callId, ringing, other, joining } = call;
     const { number } = telephony.emergencyExternal;
     const isExternal = (dialled: string): boolean => normalise(dialled) === normalise(number);
-    const connected = [other, joining?.leg, ...guestLegsOf(call)].flatMap((leg): Described[] =>
-      leg?.party.kind === 'trunk' && isExternal(leg.party.number)
-        ? [{ legId: leg.legId, callId, number, caller: undefined, purpose: 'external', phase: 'connected' }]
-        : [],
-    );
+    const rootId = this.rootIds.get(callId) ?? callId;
+    const connected = [other, joining?.leg, ...guestLegsOf(call)].flatMap((leg): Described[] => {
+      if (leg?.party.kind !== 'trunk') return [];
+      const { legId } = leg;
+      const known = isExternal(leg.party.number)
+        ? ({ legId, number, purpose: 'external', rootId } as const)
+        : this.#local.get(legId);
+      return known === undefined ? [] : [{ ...known, callId, caller: undefined, phase: 'connected' }];
+    });
     const { party } = call.caller;
     const caller = party.kind === 'trunk' ? normalise(party.number) : undefined;
     const rung = Object.values(ringing).flatMap(({ legId, target }): Described[] => {
       if (target.kind === 'seat' || findTieNodeId(target) !== undefined) return [];
       const purpose = isExternal(target.number) ? 'external' : findPurpose(call);
       if (purpose === undefined) return [];
-      const isOfSuspect = this.suspectIds.has(callId);
       const dialled = normalise(this.#findDialled(target));
-      const isAwaited = purpose === 'external' && call.callback === undefined;
-      const marks = {
-        isOfSuspect,
-        isAwaited,
-        ...(isAwaited && this.checkedCallIds.has(callId) && { isRedialled: true }),
-      };
-      return [{ legId, callId, number: dialled, caller, purpose, phase: 'ringing', ...marks }];
+      const root = caller === undefined && call.callback !== undefined ? dialled : rootId;
+      return [{ legId, callId, number: dialled, caller, purpose, phase: 'ringing', rootId: root }];
     });
     return [...connected, ...rung];
   }

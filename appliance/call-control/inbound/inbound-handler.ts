@@ -47,7 +47,8 @@ export interface InboundHandlerOptions {
   readonly ivr: Pick<IvrApplication, 'start'>;
   readonly screening: Pick<CallScreening, 'intercept'>;
   readonly pickup: Pick<CallPickup, 'claims'>;
-  readonly ownCalls: Pick<OwnCalls, 'claims'>;
+  readonly ownCalls: Pick<OwnCalls, 'rejects' | 'copies'>;
+  readonly mainDepartment: () => string;
   readonly ties: Pick<TieTrunks, 'claims'>;
   readonly rejectedEmergencies: Pick<RejectedEmergencies, 'onEnded'>;
   readonly tests: Pick<TestCalls, 'acceptsMark' | 'claims'>;
@@ -83,7 +84,7 @@ export class InboundHandler {
   }
 
   route(received: IncomingCall): void {
-    const { peers, tests, pickup, ties, signalling } = this.#options;
+    const { peers, tests, pickup, ties, ownCalls, signalling } = this.#options;
     if (ties.claims(received)) return;
     const { legId, localAddress } = received;
     const peer = peers.find(received);
@@ -98,24 +99,11 @@ export class InboundHandler {
       return;
     }
     if (peer.kind === 'seat' && pickup.claims(incoming, peer.seat, this.#homeNodeIdOf(localAddress))) return;
-    if (!tests.claims(incoming, peer) && !this.#mayBeOwnCall(incoming, peer)) this.#routeFrom(incoming, peer);
-  }
-
-  /** A copy gets a CDR without a department, which keeps it out of the missed calls. */
-  #mayBeOwnCall(incoming: IncomingCall, peer: Peer): boolean {
-    return (
-      peer.kind === 'trunk' &&
-      this.#options.ownCalls.claims(incoming, {
-        onCopy: () => {
-          this.#recordRejected(incoming, peer, LOOP_DETECTED);
-        },
-        onReal: () => {
-          this.#safely(incoming.legId, () => {
-            this.#routeFrom(incoming, peer);
-          });
-        },
-      })
-    );
+    if (tests.claims(incoming, peer)) return;
+    // A copy of our own call gets a CDR without a department, which keeps it out of the missed calls.
+    if (peer.kind === 'trunk' && ownCalls.rejects(incoming))
+      this.#recordRejected(incoming, peer, LOOP_DETECTED);
+    else this.#routeFrom(incoming, peer);
   }
 
   /** Like `route`, for use in a timer. Never throws. */
@@ -166,12 +154,16 @@ export class InboundHandler {
 
   /** Sends a call to its destination: a queue, a seat, an external number or the closed announcement. */
   applyPlan(call: CallSession, plan: CallPlan): void {
-    const { callbackCalls, trunkSelector, observer } = this.#options;
+    const { callbackCalls, ownCalls, mainDepartment, trunkSelector, observer } = this.#options;
     const { party } = call.state.caller;
     // A caller who is owed an emergency callback may be dialling a direct number or a department that is closed.
     const unqueued = plan.kind === 'closed' ? plan : plan.kind === 'dial' ? plan.fallback : undefined;
-    if (unqueued !== undefined && party.kind === 'trunk' && callbackCalls.awaitsEmergency(party)) {
-      const { departmentId } = unqueued;
+    const isOwed = unqueued !== undefined && party.kind === 'trunk' && callbackCalls.awaitsEmergency(party);
+    // A copy of our own call would go round again.
+    const mayLoop =
+      plan.kind === 'dial' && plan.target.kind === 'trunk' && ownCalls.copies.isAttached(call.state);
+    if (plan.kind !== 'queue' && (isOwed || mayLoop)) {
+      const departmentId = unqueued?.departmentId ?? mainDepartment();
       const reason =
         plan.kind === 'dial' ? { key: 'route.department', ruleId: undefined, values: {} } : plan.reason;
       const { openedWallMs: arrivedWallMs } = call.state;

@@ -44,7 +44,9 @@ export function wireCalls(
     signalling,
     credentialsOf,
     onCallerGone: (call, event) => {
-      later().callbackCalls.onCallerGone(call, event);
+      later().ownCalls.copies.onCallerGone(call, () => {
+        later().callbackCalls.onCallerGone(call, event);
+      });
     },
     onLegFailed: (call, event) => {
       later().refer.forward(call, event);
@@ -90,6 +92,7 @@ export function wireInbound(
     | 'hasPartner'
     | 'transfers'
     | 'phones'
+    | 'ownCalls'
   >,
   later: Later,
 ): Pick<Parts, 'load' | 'admission' | 'rejectedEmergencies' | 'inbound' | 'refer' | 'redirects' | 'pickup'> {
@@ -163,7 +166,8 @@ export function wireInbound(
   const inbound = new InboundHandler({
     rejectedEmergencies,
     pickup,
-    ownCalls: { claims: (incoming, verdicts) => later().ownCalls.claims(incoming, verdicts) },
+    ownCalls: parts.ownCalls,
+    mainDepartment: () => later().acd.state.settings.strandedTo,
     ties: { claims: (incoming) => later().ties.claims(incoming) },
     screening: { intercept: (call, plan) => later().screening.intercept(call, plan) },
     ivr: { start: (call, plan) => later().ivr.start(call, plan) },

@@ -43,6 +43,9 @@ export function wireOwnCalls(
     tellPartner: (news) => {
       later().partner.send({ kind: 'ownCallNews', news });
     },
+    onReal: (call) => {
+      later().emergencyFeed.list(call);
+    },
     signalling,
     clock,
     log,
@@ -53,7 +56,13 @@ export function wireOwnCalls(
 
 export function wireEmergencyFeed(
   { telephony, onEmergency, clock }: CallControlOptions,
-  { acd, dialPlan, events, seats }: Pick<Parts, 'acd' | 'dialPlan' | 'events' | 'seats'>,
+  {
+    acd,
+    dialPlan,
+    events,
+    ownCalls,
+    seats,
+  }: Pick<Parts, 'acd' | 'dialPlan' | 'events' | 'ownCalls' | 'seats'>,
 ): Pick<Parts, 'emergencyFeed'> {
   const emergencyFeed = new EmergencyFeed({
     events,
@@ -61,6 +70,7 @@ export function wireEmergencyFeed(
     normalise: dialPlan.normalise.bind(dialPlan),
     findExtension: (seatId) => telephony.seats.find(({ id }) => id === seatId)?.extension,
     findAgentId: (seatId) => seats.agentOf(seatId),
+    copies: ownCalls.copies,
     report: onEmergency,
     clock,
   });

@@ -30,7 +30,7 @@ import type { CallControlOptions, Parts, Later } from './parts.js';
 /** Creates the callback requests and the calls that serve them. */
 export function wireCallbacks(
   options: CallControlOptions,
-  parts: Pick<Parts, 'calls' | 'legs' | 'acd' | 'dialPlan' | 'destinations' | 'trunkSelector'>,
+  parts: Pick<Parts, 'calls' | 'legs' | 'acd' | 'dialPlan' | 'destinations' | 'trunkSelector' | 'ownCalls'>,
   later: Later,
 ): Pick<Parts, 'callbacks' | 'callbackCalls'> {
   const { calls, legs, acd, dialPlan, destinations, trunkSelector } = parts;
@@ -74,6 +74,7 @@ export function wireCallbacks(
     acd,
     dialPlan,
     trunkSelector,
+    copies: parts.ownCalls.copies,
     publishCallbackOver,
     log,
   });

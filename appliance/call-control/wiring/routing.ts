@@ -137,7 +137,16 @@ export function wireQueue(
   options: CallControlOptions,
   parts: Pick<
     Parts,
-    'calls' | 'acd' | 'seats' | 'dialPlan' | 'externalLines' | 'callbacks' | 'triggers' | 'blf' | 'partner'
+    | 'calls'
+    | 'acd'
+    | 'seats'
+    | 'dialPlan'
+    | 'externalLines'
+    | 'ownCalls'
+    | 'callbacks'
+    | 'triggers'
+    | 'blf'
+    | 'partner'
   >,
   later: Later,
 ): Pick<Parts, 'queue'> {
@@ -154,6 +163,7 @@ export function wireQueue(
     seats,
     blf,
     externalLines,
+    copies: parts.ownCalls.copies,
     callbacks,
     partner,
     takeAdoptedEntry: (callId) => later().recovery.takeAdoptedEntry(callId),

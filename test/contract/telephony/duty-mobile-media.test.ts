@@ -43,10 +43,14 @@ spec('the duty mobile with real media', { deadlineMs: 60_000 }, (it) => {
       const lab = await SipLab.open(t, { externalNumber: MOBILE });
       const rtp = await lab.openRtp({ hz: 450 });
       const patient = ['P-Asserted-Identity', '<sip:+8613800000482@127.0.0.1>'] as const;
-      lab.callIn(rtp, EMERGENCY_NUMBER, rtp.sdp(), [patient]);
+      const caller = lab.callIn(rtp, EMERGENCY_NUMBER, rtp.sdp(), [patient]);
       const mobile = await lab.ringsAt(MOBILE, rtp);
       const headers = diversion === undefined ? [patient] : [patient, ['Diversion', diversion] as const];
       const copy = lab.callIn(rtp, EMERGENCY_NUMBER, rtp.sdp(), headers);
+      if (diversion === undefined) {
+        await waitFor('the copy is queued', () => lab.control.queue.waiting.length === 2);
+        caller.dialog.cancel(caller.invite!);
+      }
       await waitFor('our leg is cancelled', () => mobile.received.some(({ method }) => method === 'CANCEL'));
       if (diversion === undefined) copy.dialog.cancel(copy.invite!);
       await copy.until(diversion === undefined ? 487 : 482);
@@ -54,8 +58,8 @@ spec('the duty mobile with real media', { deadlineMs: 60_000 }, (it) => {
       const code = diversion === undefined ? 'externalMayLoop' : 'externalLoops';
       assert.equal(lab.control.ownCalls.alarms, [{ code, detail: '…0077' }]);
       assert.equal(
-        lab.control.queue.waiting.map(({ callback }) => callback),
-        [undefined],
+        lab.control.queue.waiting.map(({ callback }) => callback?.reason),
+        [diversion === undefined ? 'abandoned' : undefined],
       );
     });
 

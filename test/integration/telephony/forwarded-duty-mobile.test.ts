@@ -39,12 +39,7 @@ const CARRIERS: readonly { name: string; patient: string; node: SiteNodeId; head
     node: 'a',
     headers: [['Diversion', `<tel:${DUTY_MOBILE}>;reason=unconditional;counter=1`]],
   },
-  {
-    name: 'at the other node',
-    patient: '13800142002',
-    node: 'b',
-    headers: [['Diversion', `<tel:${DUTY_MOBILE}>`]],
-  },
+  { name: 'without Diversion, at the other node', patient: '13800142002', node: 'b', headers: [] },
 ];
 
 spec('a duty mobile that is forwarded to the emergency number', { deadlineMs: 90_000 }, (it, before) => {
@@ -83,12 +78,14 @@ spec('a duty mobile that is forwarded to the emergency number', { deadlineMs: 90
     return { copyIds, stop };
   }
 
-  async function untilAlarm(isRaised: boolean): Promise<void> {
+  async function untilAlarm(expected?: string): Promise<void> {
     const probe = async () => {
       const { alarms } = await panel.get<SiteSnapshot>('live');
-      return alarms.some(({ code }) => code === 'calls.externalLoops') === isRaised || notYet(alarms);
+      return (
+        alarms.find(({ code }) => code.startsWith('calls.external'))?.code === expected || notYet(alarms)
+      );
     };
-    await waitFor(isRaised ? 'the loop raises an alarm' : 'the alarm ends', probe, PATIENCE);
+    await waitFor(expected === undefined ? 'the alarm ends' : 'the loop raises an alarm', probe, PATIENCE);
   }
 
   for (const [index, { name, patient, node, headers }] of CARRIERS.entries())
@@ -101,11 +98,15 @@ spec('a duty mobile that is forwarded to the emergency number', { deadlineMs: 90
       const { copyIds, stop } = forward(t, node, headers);
       const callerLeg = await site.dial(EMERGENCY_NUMBER, patient);
 
-      await untilAlarm(true);
-      await waitFor('the mobile is tried over the backup trunk', () => copyIds.length > 1, PATIENCE);
-      await lab.until(lab.trunk, 'carrier', copyIds[1], isOver, 'the second copy ends');
+      // Without Diversion our leg keeps ringing, until the agent has the patient.
+      const copies = headers.length > 0 ? 2 : 1;
+      await waitFor('the mobile is dialled, and after a 482 again', () => copyIds.length >= copies, PATIENCE);
+      if (headers.length > 0)
+        await lab.until(lab.trunk, 'carrier', copyIds[1], isOver, 'the second copy ends');
+      else await site.untilCallCount(node, 1);
       await site.answer(phone, callerLeg);
-      assert.is(copyIds.length, 2);
+      await untilAlarm(headers.length > 0 ? 'calls.externalLoops' : 'calls.externalMayLoop');
+      assert.is(copyIds.length, copies);
       await lab.untilConversations();
       await lab.trunk.command({ do: 'hangUp', call: callerLeg });
 
@@ -131,6 +132,6 @@ spec('a duty mobile that is forwarded to the emergency number', { deadlineMs: 90
       await lab.until(lab.trunk, 'carrier', id, ({ audio }) => audio.received > 25, 'the prompt plays');
       await lab.trunk.command({ do: 'press', call: id, keys: '1' });
       assert.is((await test).outcome, 'accepted');
-      await untilAlarm(false);
+      await untilAlarm();
     });
 });

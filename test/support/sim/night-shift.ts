@@ -34,6 +34,24 @@ export class NightShift extends EmergencySites {
     return [...new Set(alarms.map(({ code }) => code))];
   }
 
+  /** The entries that the pair has reported to the list of emergencies. */
+  get entryIds(): readonly string[] {
+    const reports = [this.nodes.a, this.nodes.b].flatMap(({ emergencyReports }) => emergencyReports);
+    return [...new Set(reports.map(({ entry }) => entry.id))];
+  }
+
+  countDialled(number: string): number {
+    return [...this.legs.values()].filter(({ party, isIncoming }) => party === number && !isIncoming).length;
+  }
+
+  /** Lets time pass, and renews the agent's registration meanwhile. */
+  async wait(seconds: number): Promise<void> {
+    for (let left = seconds; left > 0; left -= 20) {
+      this.nodes.a.register(AGENT, String(this.clock.wallMs()));
+      await this.clock.advance(1000 * Math.min(20, left));
+    }
+  }
+
   /** Forwards a number to the emergency number: at once, to node a and without Diversion, unless told otherwise. */
   forward(number: string, how: Partial<Forward> = {}): void {
     this.forwards.set(number, {

@@ -72,18 +72,6 @@ export function legWithdrawn(draft: CallDraft, event: EventOf<'legWithdrawn'>): 
   draft.forget(legId);
 }
 
-export function legRedialled(draft: CallDraft, event: EventOf<'legRedialled'>): void {
-  const leg = draft.state.ringing[event.legId];
-  if (leg === undefined) {
-    draft.ignore(event, 'the leg is not ringing');
-    return;
-  }
-  // Its INVITE may have been sent only after the check had begun.
-  draft.do({ kind: 'endLeg', legId: leg.legId });
-  draft.forget(leg.legId);
-  draft.ring(leg.target, leg.offerId);
-}
-
 export function audioJudged(draft: CallDraft, { legId, isTwoWay, isUnheard }: EventOf<'audioJudged'>): void {
   const { conversation, supervision } = draft.state;
   const sinceWallMs = supervision?.attendance === 'talking' ? supervision.sinceWallMs : draft.nowWallMs;

@@ -562,8 +562,6 @@ export type CallEvent =
   | { readonly kind: 'externalRequested'; readonly target: Target }
   /** The node that this leg is ringing has no agent or does not respond, or the external number has no line for it. */
   | { readonly kind: 'legWithdrawn'; readonly legId: string }
-  /** Rings the target of a leg again, which was cancelled to see whether its call had come back. */
-  | { readonly kind: 'legRedialled'; readonly legId: string }
   | { readonly kind: 'supervisionChanged'; readonly supervision: Supervision | undefined }
   /** The destination to which an emergency was transferred has not answered in time. */
   | { readonly kind: 'transferOverdue' }

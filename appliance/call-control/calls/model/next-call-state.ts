@@ -49,7 +49,6 @@ import {
   phoneRecovered,
   responseJudged,
   phoneSilent,
-  legRedialled,
   legWithdrawn,
   transferOverdue,
   wordGiven,
@@ -161,7 +160,6 @@ const HANDLERS: Handlers = {
     else dial(draft, event);
   },
   legWithdrawn,
-  legRedialled,
   supervisionChanged: (draft, { supervision }) => {
     draft.change({ supervision });
   },

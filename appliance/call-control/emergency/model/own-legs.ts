@@ -11,12 +11,8 @@ export interface OwnLeg {
   /** A leg stays known for a moment when it is `over`, because its copy may still be on the way. */
   readonly phase: 'ringing' | 'connected' | 'over';
   readonly sinceWallMs: number;
-  /** The leg replaces one that was cancelled for a check, or is a later attempt for that emergency. It is not cancelled. */
-  readonly isRedialled?: boolean;
-  /** The leg rings the external number for a caller who is waiting. */
-  readonly isAwaited?: boolean;
-  /** The leg's own call may be a copy. */
-  readonly isOfSuspect?: boolean;
+  /** The call with which a loop would have begun: the leg's own, or the one of which that may be a copy. A callback has its number. */
+  readonly rootId: string;
 }
 
 export interface ArrivedCall {
@@ -24,7 +20,16 @@ export interface ArrivedCall {
   readonly isOwnCallerId: boolean;
   /** The numbers other than the dialled one that Diversion, History-Info or To name. */
   readonly via: readonly string[];
-  readonly wallMs: number;
+}
+
+/** A caller number whose call has begun and ended with a leg, and which has got its entry and callback for that. */
+export interface Echo {
+  /** The leg's number. */
+  readonly number: string;
+  readonly caller: string;
+  /** Set if the echo says nothing about other emergencies. */
+  readonly rootId?: string | undefined;
+  readonly isLate: boolean;
 }
 
 /**
@@ -35,27 +40,77 @@ export interface ArrivedCall {
  */
 export type Evidence = 'certain' | 'likely' | 'diverted' | 'possible';
 
+/**
+ * An emergency presents the patient's number, which some carriers refuse, so a test call must present an outside number too. This one is
+ * a service number of China Mobile, and belongs to no subscriber.
+ */
+export const OUTSIDE_NUMBER = '+8613800138000';
 /** A mobile network has returned a call that is always forwarded by then. */
 const RETURN_MS = 8000;
+/** The time in which a carrier usually passes an INVITE or a CANCEL back to the hospital. */
+export const CARRIER_MS = 3000;
+/** The longest that a CANCEL is repeated (RFC 3261 17.1.2.2). */
+const LATE_MS = 32_000;
+/** A carrier that ends both a leg and its copy may do so in either order. */
+export const SETTLE_MS = 500;
 
-/** @param lastCaller The caller number under which a call to the leg's number has last come back. */
-export function weighEvidence(call: ArrivedCall, leg: OwnLeg, lastCaller?: string): Evidence | undefined {
+function listEchoes(caller: string, { number, rootId }: OwnLeg, echoes: readonly Echo[]): readonly Echo[] {
+  return echoes.filter(
+    (one) => one.caller === caller && one.number === number && (one.rootId ?? rootId) === rootId,
+  );
+}
+
+export function weighEvidence(call: ArrivedCall, leg: OwnLeg, echoes: readonly Echo[]): Evidence | undefined {
   if (leg.phase === 'connected') return undefined;
   const isCallee = call.caller === leg.number;
-  const isKnown = call.caller === lastCaller;
+  const known = listEchoes(call.caller, leg, echoes);
   const isPassedOn = call.caller === leg.caller;
-  if (call.via.includes(leg.number))
-    return isPassedOn || isCallee || isKnown || call.isOwnCallerId ? 'certain' : 'diverted';
+  if (call.via.includes(leg.number)) {
+    if (isPassedOn || isCallee || call.isOwnCallerId || known.some(({ isLate }) => !isLate)) return 'certain';
+    return known.length > 0 ? 'likely' : 'diverted';
+  }
   // Patients often dial in while they are being called back, and a PBX may present the hospital's number all day.
   const isCallback = leg.purpose === 'callback' || leg.purpose === 'urgentCallback';
   const fits =
-    isKnown ||
-    (isPassedOn && (call.caller !== '' || leg.isOfSuspect === true)) ||
+    (known.length > 0 && !(isCallee && leg.phase === 'over')) ||
+    (isPassedOn && (call.caller !== '' || leg.rootId !== leg.callId)) ||
     (isCallee && !isCallback) ||
     (call.isOwnCallerId && leg.purpose !== 'callback');
-  if (fits) return leg.isRedialled === true ? 'possible' : 'likely';
-  const isInTime = isToExternal(leg) && call.wallMs - leg.sinceWallMs <= RETURN_MS;
-  return leg.phase === 'ringing' && (isCallee || isInTime) ? 'possible' : undefined;
+  if (fits) return 'likely';
+  return leg.phase === 'ringing' && (isCallee || isToExternal(leg)) ? 'possible' : undefined;
+}
+
+/** Returns for how long a call from this number may outlive the leg and still be its copy. */
+export function decidePatienceMs(caller: string, leg: OwnLeg, echoes: readonly Echo[]): number {
+  return listEchoes(caller, leg, echoes).some(({ isLate }) => isLate) ? LATE_MS : CARRIER_MS;
+}
+
+/**
+ * - copied: the caller number fits, and the call has ended with the leg.
+ * - echoed: a call from another number has done so. It counts as real, and the next one from that number fits.
+ * - late: an emergency has ended a while after the leg. It counts as real, and the next one from that number gets more time.
+ */
+export type Ending = 'copied' | 'echoed' | 'late';
+
+export interface EndedCall {
+  readonly fits: boolean;
+  readonly isUrgent: boolean;
+  /** Whether a person has answered it. */
+  readonly isAnswered: boolean;
+  /** Counted from the start of the leg. */
+  readonly arrivedAfterMs: number;
+  /** Counted from the end of the leg. */
+  readonly endedAfterMs: number;
+  readonly patienceMs: number;
+}
+
+/** @returns Undefined if the call has nothing to do with the leg. */
+export function decideEnd(call: EndedCall): Ending | undefined {
+  const { fits, isUrgent, isAnswered, arrivedAfterMs, endedAfterMs, patienceMs } = call;
+  if (fits && endedAfterMs <= patienceMs) return 'copied';
+  if (isAnswered) return undefined;
+  if (endedAfterMs <= CARRIER_MS && (isUrgent || arrivedAfterMs <= RETURN_MS)) return 'echoed';
+  return isUrgent && endedAfterMs <= LATE_MS ? 'late' : undefined;
 }
 
 export function isToExternal({ purpose }: OwnLeg): boolean {

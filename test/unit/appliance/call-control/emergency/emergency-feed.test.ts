@@ -31,6 +31,7 @@ function open(entries: object = {}) {
     normalise: (number: string) => `+${number}`,
     findExtension: () => '8001',
     findAgentId: (seatId: string) => `at-${seatId}`,
+    copies: { isAttached: () => false },
     report: (report: EmergencyReport<NewEmergency>) => reports.push(report),
   } as never);
   const play = (changes: readonly object[]) => {

@@ -49,6 +49,7 @@ spec('an emergency caller who has gone', (it) => {
       calls: {
         find: (fits: (call: CallState) => boolean) => (onTheLine && fits(onTheLine) ? session : undefined),
       },
+      copies: { isAttached: () => false },
       callbacks: {
         isForCaller: () => true,
         requestForLostCall: (_call: CallState, reason = 'lost') => done.push(reason),

@@ -10,15 +10,6 @@ const [HOSPITAL, DOCTOR, SECOND, STRANGER] = [
   '+8617000000001',
 ];
 
-const countDialled = (site: NightShift, number: string): number =>
-  [...site.legs.values()].filter(({ party, isIncoming }) => party === number && !isIncoming).length;
-
-const listEntries = ({ nodes }: NightShift): readonly string[] => [
-  ...new Set(
-    [nodes.a, nodes.b].flatMap(({ emergencyReports }) => emergencyReports.map(({ entry }) => entry.id)),
-  ),
-];
-
 spec('a duty mobile that is forwarded to the hospital', (it) => {
   const FORWARDS: Readonly<Record<string, Partial<Forward>>> = {
     "from the patient's number": {},
@@ -30,59 +21,101 @@ spec('a duty mobile that is forwarded to the hospital', (it) => {
     'at the main number': { to: HOSPITAL },
   };
   for (const [how, forward] of Object.entries(FORWARDS))
-    for (const callsMax of [1, 8]) {
-      it(`without Diversion, keeps to its lines, is suspected and leaves at most one callback: ${how}, ${String(callsMax)} lines`, async () => {
+    for (const [callsMax, hasDiversion] of [
+      [1, true],
+      [1, false],
+      [8, true],
+      [8, false],
+    ] as const)
+      it(`takes three channels, raises the alarm and causes no callback: ${how}, ${String(callsMax)} lines, ${hasDiversion ? 'with' : 'without'} Diversion`, async () => {
         const site = await new NightShift().start({ callsMax });
-        site.forward(DUTY_MOBILE, forward);
+        site.forward(DUTY_MOBILE, { ...forward, hasDiversion });
         const caller = site.callIn();
-        assert.ok((await site.peakDuring(120_000)) <= 1 + 2 * callsMax);
-        assert.equal(site.loopAlarms, ['externalMayLoop']);
-        await site.bye(caller);
-        await site.clock.advance(5000);
-        const entries = listEntries(site).length;
-        // Each line is dialled about twice a minute.
-        assert.ok(entries <= 1 + 4 * callsMax, `${String(entries)} entries`);
-        assert.ok(site.callbacks.filter(({ number }) => number !== PATIENT).length <= 1);
-        await site.clock.advance(60_000);
-        assert.equal([site.channels, listEntries(site).length], [0, entries]);
-      });
-
-      it(`with Diversion, takes three channels, raises the alarm and causes no callback: ${how}, ${String(callsMax)} lines`, async () => {
-        const site = await new NightShift().start({ callsMax });
-        site.forward(DUTY_MOBILE, { ...forward, hasDiversion: true });
-        const caller = site.callIn();
-        assert.is(await site.peakDuring(35_000), 3);
-        assert.equal(site.loopAlarms, ['externalLoops']);
+        await site.wait(120);
+        assert.equal(site.loopAlarms, [hasDiversion ? 'externalLoops' : 'externalMayLoop']);
         await site.pickUp(AGENT);
         await site.clock.advance(5000);
         await site.bye(caller);
         await site.clock.advance(5000);
         assert.equal(
-          [site.callbacks, site.channels, site.closings, listEntries(site).length],
-          [[], 0, ['conversation'], 1],
+          [site.channelsPeak, site.callbacks, site.channels, site.closings, site.entryIds.length],
+          [3, [], 0, ['conversation'], 1],
         );
       });
+
+  // The first copy cannot be told from a real caller who gives up, so it has an entry, and so has one that
+  // comes over the backup trunk before the first has ended. The later ones have none.
+  for (const [how, forward, delayMs, entries] of [
+    ['presents an unrelated number', { caller: STRANGER }, 20, 2],
+    [
+      'presents it after 12 s, at the other node',
+      { caller: STRANGER, afterMs: 12_000, homeNodeId: 'b' },
+      20,
+      2,
+    ],
+    ['presents no number', { caller: '' }, 20, 2],
+    ['presents an unrelated number at the main number', { caller: STRANGER, to: HOSPITAL }, 20, 1],
+    ['takes 3.5 s for a CANCEL', {}, 3500, 2],
+    ['takes 9 s for it, and presents the mobile', { caller: DUTY_MOBILE, homeNodeId: 'b' }, 9000, 2],
+    ['takes 3.5 s for it, and presents an unrelated number', { caller: STRANGER }, 3500, 3],
+  ] as const)
+    for (const callsMax of [1, 8])
+      it(`is bounded and reported if the carrier ${how}: ${String(callsMax)} lines`, async () => {
+        const site = await new NightShift().start({ callsMax });
+        site.forward(DUTY_MOBILE, forward);
+        site.delayMs = delayMs;
+        const caller = site.callIn();
+        await site.wait(300);
+        await site.bye(caller);
+        await site.wait(60);
+        assert.equal(
+          [site.loopAlarms, site.channels, site.entryIds.length],
+          [['externalMayLoop'], 0, entries],
+        );
+        assert.ok(site.callbacks.some(({ number }) => number === PATIENT));
+        assert.ok(site.callbacks.length <= entries && site.channelsPeak <= 7, String(site.channelsPeak));
+      });
+
+  it('is recognised in the next emergency by the unrelated number that it has presented', async () => {
+    const site = await new NightShift().start();
+    site.forward(DUTY_MOBILE, { caller: STRANGER });
+    for (const from of [PATIENT, SECOND]) {
+      const caller = site.callIn(from);
+      await site.wait(20);
+      await site.bye(caller);
+      await site.wait(1);
     }
+    assert.equal([site.loopAlarms, site.entryIds.length, site.channelsPeak], [['externalMayLoop'], 3, 3]);
+  });
 
-  for (const caller of [STRANGER, ''])
-    it(`is bounded and reported if the carrier presents ${caller || 'no number'}, and checked the next time`, async () => {
-      const site = await new NightShift().start();
-      site.forward(DUTY_MOBILE, { caller });
-      site.callIn();
-      assert.is(await site.peakDuring(35_000), 3);
-      await site.pickUp(AGENT);
-      assert.equal(site.loopAlarms, ['externalMayLoop']);
-      assert.not.ok(site.callbacks.some(({ number }) => number === PATIENT));
-      site.callIn(SECOND);
-      await site.clock.advance(20_000);
-      assert.equal([site.loopAlarms, listEntries(site).length], [['externalMayLoop'], 4]);
-    });
-
-  it('keeps to its lines with the copies of a withheld caller', async () => {
+  it('does not fill several lines with the copies of a withheld caller', async () => {
     const site = await new NightShift().start({ callsMax: 8 });
     site.forward(DUTY_MOBILE);
     site.callIn('');
-    assert.is(await site.peakDuring(35_000), 17);
+    await site.wait(300);
+    assert.equal([site.channelsPeak, site.entryIds.length], [5, 2]);
+  });
+
+  for (const caller of [undefined, HOSPITAL])
+    it(`gives each of three patients one entry if it presents ${caller ?? 'their numbers'}`, async () => {
+      const site = await new NightShift().start({ callsMax: 8 });
+      site.forward(DUTY_MOBILE, { caller });
+      for (const from of [PATIENT, SECOND, STRANGER]) site.callIn(from);
+      await site.wait(300);
+      assert.equal([site.channelsPeak, site.entryIds.length, site.callbacks], [9, 3, []]);
+    });
+
+  it('loses no second caller from the same ward', async () => {
+    const site = await new NightShift().start();
+    site.forward(DUTY_MOBILE);
+    const first = site.callIn();
+    await site.wait(20);
+    const second = site.callIn();
+    await site.pickUp(AGENT);
+    await site.bye(second);
+    await site.wait(5);
+    await site.bye(first);
+    assert.equal([site.entryIds.length, site.callbacks.length], [2, 1]);
   });
 
   it('is tried again twice a minute, and clears the alarm on both nodes once a person accepts', async () => {
@@ -91,28 +124,24 @@ spec('a duty mobile that is forwarded to the hospital', (it) => {
     site.callIn();
     await site.clock.advance(60_000);
     // Each of the two trunks is tried after 15 s and after 45 s.
-    assert.is(countDialled(site, DUTY_MOBILE), 4);
+    assert.is(site.countDialled(DUTY_MOBILE), 4);
     site.forwards.clear();
     await site.press(await site.pickUp(DUTY_MOBILE), '1');
     await site.clock.advance(1000);
     assert.equal([site.loopAlarms, site.control.calls.states[0]?.name], [[], 'talking']);
   });
 
-  it('still has the patient called back who gives up while a copy is being checked', async () => {
-    const site = await new NightShift().start();
-    site.forward(DUTY_MOBILE);
-    site.delayMs = 1000;
-    const caller = site.callIn();
-    await site.timeUntil(
-      () => site.channels === 2 && countDialled(site, DUTY_MOBILE) === 1 && !site.rings(DUTY_MOBILE),
-    );
-    await site.bye(caller);
-    await site.clock.advance(4000);
-    assert.equal(
-      site.callbacks.map(({ number }) => number),
-      [PATIENT],
-    );
-  });
+  for (const homeNodeId of ['a', 'b'] as const)
+    it(`still has the patient called back who gives up while a copy rings at node ${homeNodeId}`, async () => {
+      const site = await new NightShift().start();
+      site.forward(DUTY_MOBILE, { homeNodeId });
+      site.delayMs = 1000;
+      const caller = site.callIn();
+      await site.wait(20);
+      await site.bye(caller);
+      await site.wait(4);
+      assert.equal([site.callbacks.map(({ number }) => number), site.entryIds.length], [[PATIENT], 1]);
+    });
 
   it('causes no callback with a copy that arrives just after an agent has answered', async () => {
     const site = await new NightShift().start();
@@ -120,7 +149,8 @@ spec('a duty mobile that is forwarded to the hospital', (it) => {
     await site.timeUntil(() => site.rings(DUTY_MOBILE));
     await site.answer(AGENT);
     await site.bye(site.callIn());
-    assert.equal([site.callbacks, listEntries(site).length], [[], 1]);
+    await site.wait(1);
+    assert.equal([site.callbacks, site.entryIds.length], [[], 1]);
   });
 
   for (const forward of [{ hasDiversion: true }, { homeNodeId: 'b' }] as const)
@@ -130,8 +160,21 @@ spec('a duty mobile that is forwarded to the hospital', (it) => {
       let outcome = '';
       void site.control.dutyMobileTest.run().then((result) => (outcome = result.outcome));
       assert.is(await site.peakDuring(5000, () => site.ringing(AGENT).length), 0);
-      assert.equal([outcome, site.loopAlarms, listEntries(site)], ['loops', ['externalLoops'], []]);
+      assert.equal([outcome, site.loopAlarms, site.entryIds], ['loops', ['externalLoops'], []]);
     });
+
+  it("fails the test call although an agent accepts its copy with the hospital's number", async () => {
+    const site = await new NightShift().start();
+    site.forward(DUTY_MOBILE, { caller: HOSPITAL });
+    const test = site.control.dutyMobileTest.run();
+    await site.pickUp(AGENT);
+    await site.press(
+      [...site.legs.values()].find(({ party }) => party === DUTY_MOBILE)!,
+      '1',
+    );
+    await site.wait(40);
+    assert.equal([(await test).outcome, site.loopAlarms], ['loops', ['externalLoops']]);
+  });
 });
 
 spec('another number that is forwarded to the hospital', (it) => {
@@ -147,119 +190,29 @@ spec('another number that is forwarded to the hospital', (it) => {
       await site.bye(site.callIn());
       for (let count = 0; count < 6 && site.callbacks[0]?.isGivenUp !== true; count += 1) {
         site.nodes.a.register(AGENT, String(count));
-        await site.pickUp(AGENT);
-        await site.clock.advance(4000);
+        const agent = await site.pickUp(AGENT);
+        // Without Diversion, the agent hears the hospital's own announcement.
+        await site.clock.advance(13_000);
+        if (agent.state !== 'over') await site.bye(agent);
+        await site.wait(1);
       }
       assert.equal(
-        [countDialled(site, PATIENT), site.callbacks[0]?.isGivenUp, site.closings, site.loopAlarms],
+        [site.countDialled(PATIENT), site.callbacks[0]?.isGivenUp, site.closings, site.loopAlarms],
         [attempts, true, [], ['forwardLoops']],
       );
     });
 
-  it('returns an ordinary caller who was passed on to it to the queue', async () => {
+  it('queues an ordinary caller whom it would be rung for again and again', async () => {
     const site = await new NightShift().start();
     site.forward(DOCTOR, { to: HOSPITAL });
-    const call = site.control.legs.findCall(site.dial('a', PATIENT, HOSPITAL).legId)!;
-    call.apply({ kind: 'dialled', target: { kind: 'trunk', trunkIds: ['main'], number: DOCTOR } });
-    await site.clock.advance(4000);
-    assert.equal([site.channels, site.control.calls.states.length], [1, 1]);
-    assert.equal(site.control.ownCalls.alarms, [{ code: 'forwardLoops', detail: '…9000' }]);
-  });
-});
-
-spec('a second emergency while the external number rings', (it) => {
-  async function ringMobile() {
-    const site = await new NightShift().start();
-    const first = site.callIn();
-    await site.timeUntil(() => site.rings(DUTY_MOBILE));
-    return { site, first };
-  }
-
-  for (const [who, from, isDiverted] of [
-    ['another patient', SECOND, false],
-    ['a patient who has dialled the duty mobile', SECOND, true],
-    ['the same ward', PATIENT, false],
-    ['the duty doctor', DUTY_MOBILE, false],
-  ] as const)
-    it(`is queued within 3 s, and is called back if it gives up: ${who}`, async () => {
-      const { site } = await ringMobile();
-      site.nodes.a.diversions = isDiverted ? [{ number: DUTY_MOBILE, isPrivate: false }] : [];
-      const second = site.callIn(from);
-      await site.clock.advance(from === SECOND ? 0 : 3000);
-      assert.equal([second.state, site.control.queue.waiting.length], ['ringing', 2]);
-      await site.clock.advance(1000);
-      assert.equal(
-        [site.ringing(DUTY_MOBILE).length, site.loopAlarms],
-        [1, isDiverted ? ['externalLoops'] : []],
-      );
-      await site.bye(second);
-      assert.equal(
-        site.callbacks.map(({ number }) => number),
-        [from],
-      );
-    });
-
-  it('interrupts the duty mobile only once, however many calls come from the same number', async () => {
-    const { site } = await ringMobile();
-    for (let count = 0; count < 3; count += 1) {
-      site.callIn();
-      await site.clock.advance(4000);
-    }
-    assert.equal([countDialled(site, DUTY_MOBILE), site.control.queue.waiting.length], [2, 4]);
-  });
-
-  it('is not delayed if it is the first caller, who has hung up and dials again', async () => {
-    const { site, first } = await ringMobile();
-    await site.bye(first);
-    site.callIn();
-    assert.equal([site.control.queue.waiting.length, site.callbacks], [1, []]);
-  });
-});
-
-spec('an outsider who forges a caller number', (it) => {
-  for (const from of [HOSPITAL, DUTY_MOBILE, PATIENT])
-    for (const [node, holdMs] of [
-      ['a', 500],
-      ['b', 1000],
-      ['a', 2900],
-    ] as const)
-      it(`takes at most 4 s of ringing from an emergency: ${from}, ${String(holdMs)} ms at node ${node}`, async () => {
-        const site = await new NightShift().start();
-        site.callIn();
-        await site.timeUntil(() => site.rings(DUTY_MOBILE));
-        let silentMs = 0;
-        for (let count = 0; count < 15; count += 1) {
-          const forged = site.dial(node, from, HOSPITAL);
-          for (let ms = 0; ms < 4000; ms += 100) {
-            await (ms === holdMs ? site.bye(forged) : site.clock.advance(100));
-            if (!site.rings(DUTY_MOBILE)) silentMs += 100;
-          }
-        }
-        assert.ok(silentMs <= holdMs + 300, `silent for ${String(silentMs)} ms`);
-        assert.equal([countDialled(site, DUTY_MOBILE), site.loopAlarms], [2, ['externalMayLoop']]);
-      });
-
-  it('cannot cancel a later attempt for the same emergency', async () => {
-    const site = await new NightShift().start();
-    site.callIn();
-    await site.timeUntil(() => site.rings(DUTY_MOBILE));
-    await site.bye(site.dial('a', HOSPITAL, HOSPITAL));
-    await site.bye(await site.pickUp(DUTY_MOBILE));
-    await site.timeUntil(() => site.rings(DUTY_MOBILE));
-    const [leg] = site.ringing(DUTY_MOBILE);
-    await site.bye(site.dial('a', HOSPITAL, HOSPITAL));
-    assert.is(leg?.state, 'ringing');
-  });
-
-  it('cannot have the duty mobile paused with emergencies of its own', async () => {
-    const site = await new NightShift().start();
-    for (const from of [STRANGER, SECOND]) {
-      const own = site.callIn(from);
-      await site.timeUntil(() => site.rings(DUTY_MOBILE));
-      await site.bye(site.dial('a', from, HOSPITAL));
-      await site.bye(own);
-    }
-    site.callIn();
-    assert.ok((await site.timeUntil(() => site.rings(DUTY_MOBILE))) < 16_000);
+    const { control } = site;
+    const target = { kind: 'trunk', trunkIds: ['main'], number: DOCTOR } as const;
+    control.dialPlan.planCall = () => ({ kind: 'dial', target, isOutbound: false });
+    const caller = site.dial('a', PATIENT, HOSPITAL);
+    await site.wait(10);
+    assert.equal([site.channelsPeak, control.queue.waiting.length], [3, 1]);
+    await site.bye(caller);
+    await site.wait(1);
+    assert.equal([site.channels, control.ownCalls.alarms], [0, [{ code: 'forwardLoops', detail: '…9000' }]]);
   });
 });

@@ -67,6 +67,11 @@ cases(
       [ringing('mobile'), connected('mobile')],
       'external mobile connected',
     ],
+    [
+      'include one with a number that it has rung',
+      [ringing('ward'), connected('ward')],
+      'passedOn ward connected',
+    ],
     ['leave out any other conversation', [connected('ward')], ''],
     ['keep a leg that has stopped ringing for 3 s', [ringing('mobile'), {}, 2999], 'external mobile over +'],
     ['drop it then', [ringing('mobile'), {}, 3000], ''],

@@ -522,7 +522,6 @@ const EVENTS: {
   dialled: { kind: 'dialled', target: external },
   externalRequested: { kind: 'externalRequested', target: external },
   legWithdrawn: { kind: 'legWithdrawn', legId: 'c-1' },
-  legRedialled: { kind: 'legRedialled', legId: 'c-1' },
   supervisionChanged: { kind: 'supervisionChanged', supervision: undefined },
   transferOverdue: { kind: 'transferOverdue' },
   phoneSilent: { kind: 'phoneSilent', leg: { ...leg, legId: 'c-1' }, sinceWallMs: 0 },
@@ -660,7 +659,6 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
   connecting: {
     '*': 'connecting',
     legWithdrawn: 'ignored',
-    legRedialled: 'ignored',
     transferOverdue: 'ignored',
     phoneSilent: 'ignored',
     phoneRecovered: 'ignored',
