@@ -22,7 +22,13 @@ import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
 import { SURVEY_APPLICATION } from '../calls/model/call-survey.js';
 import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 import { ANY_HOME_NODE, type CutOffCall } from '../ports/site-recovery-port.js';
-import type { CallState, CallbackRequest, QueuePosition, Target } from '../calls/model/call-types.js';
+import type {
+  CallState,
+  CallbackRequest,
+  DisplacedCallback,
+  QueuePosition,
+  Target,
+} from '../calls/model/call-types.js';
 import type { MediaPort } from '../ports/media-port.js';
 import { hasTalked } from '../calls/model/call-outcome.js';
 import { openCall } from '../calls/model/next-call-state.js';
@@ -67,6 +73,8 @@ export interface CallbackServiceOptions {
   readonly open: (state: CallState) => void;
   /** Called after each event of a seat that is ringing for a callback. */
   readonly onRingChanged: () => void;
+  /** Keeps a cancelled callback in the state of the live call that has cancelled it, for a takeover or a restart. */
+  readonly onDisplaced: (callId: string, displaced: DisplacedCallback | undefined) => void;
   readonly onRecord: (record: CallbackUpdate) => void;
   readonly clock: Clock;
   readonly log: Log;
@@ -140,7 +148,7 @@ export class CallbackService implements LegOwner {
   /** Entry IDs that this process has recorded (a few hundred per day). The store's rows for them may be stale. */
   readonly #recorded = new Set<string>();
   /** The emergency callback that a later call from its number has cancelled, keyed by that call's ID, oldest first. */
-  readonly #displaced = new Map<string, Omit<PendingCallback, 'entryId'>>();
+  readonly #displaced = new Map<string, DisplacedCallback>();
 
   constructor(options: CallbackServiceOptions) {
     this.#options = options;
@@ -232,7 +240,14 @@ export class CallbackService implements LegOwner {
   /** @param id A call whose emergency is closed. Neither its own callback nor one that it has cancelled can be reinstated. */
   forgetDisplaced(id: string): void {
     for (const [callId, { callback }] of this.#displaced)
-      if (callId === id || callback.ofCallId === id) this.#displaced.delete(callId);
+      if (callId === id || callback.ofCallId === id) {
+        this.#displaced.delete(callId);
+        this.#options.onDisplaced(callId, undefined);
+      }
+  }
+
+  onAdopted({ callId, displaced }: CallState): void {
+    if (displaced !== undefined) this.#displaced.set(callId, displaced);
   }
 
   #noteDisplaced(call: CallState, called?: CallbackRequest): void {
@@ -252,6 +267,8 @@ export class CallbackService implements LegOwner {
       const callback = { number, trunkId, reason, ofCallId, homeNodeId, attempts, dueWallMs: clock.wallMs() };
       this.#displaced.set(callId, { queuePosition, callback: { ...callback, ...(isLast && { isLast }) } });
     }
+    const displaced = this.#displaced.get(callId);
+    if (displaced !== undefined) this.#options.onDisplaced(callId, displaced);
     const [oldestId = ''] = this.#displaced.keys();
     if (this.#displaced.size > DISPLACED_MAX) this.#displaced.delete(oldestId);
   }

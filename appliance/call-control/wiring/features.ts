@@ -59,6 +59,8 @@ export function wireCallbacks(
     onRingChanged: () => {
       later().blf.scheduleUpdate();
     },
+    onDisplaced: (callId, displaced) =>
+      calls.sessions.get(callId)?.apply({ kind: 'callbackDisplaced', displaced }),
     onRecord: (record) => {
       observer.onCallback(record);
       // Pending callbacks light the message lamp.

@@ -49,6 +49,9 @@ export function subscribeToCallEvents(
   events.on('answered', ({ call }) => {
     callbacks.onAnswered(call);
   });
+  events.on('adopted', ({ call }) => {
+    callbacks.onAdopted(call);
+  });
   events.on('step', ({ call, step }) => {
     observer.onStep(call, step);
   });

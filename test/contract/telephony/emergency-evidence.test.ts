@@ -601,6 +601,30 @@ spec("the agent's word", (it) => {
       assert.equal([last.talkWallMs !== undefined, await isQuiet(site)], [true, true]);
     });
 
+  for (const [word, isClosed] of [
+    ['##', false],
+    [NUISANCE, false],
+    ['##', true],
+  ] as const)
+    it(`${word} after a takeover brings back ${isClosed ? 'no callback of a closed entry' : 'the earlier callback'}`, async () => {
+      const site = await new NightShift().start();
+      const first = site.callIn();
+      const firstId = site.control.calls.states[0]!.callId;
+      await site.bye(first);
+      const forger = site.callIn();
+      const agent = await site.pickUp(AGENT);
+      await site.clock.advance(3000);
+      if (isClosed) site.control.emergencyClosing.close(firstId, false);
+      await site.kill('a');
+      await site.clock.advance(1000);
+      await (word === '##' ? site.press(agent, word) : site.enterCode(word));
+      await site.clock.advance(500);
+      assert.equal(
+        [forger.state, site.callbacks.map(({ ofCallId }) => ofCallId)],
+        ['over', isClosed ? [] : [firstId]],
+      );
+    });
+
   it('"nuisance" does not bring back the callback of an entry that a user has closed', async () => {
     const { site, caller, callId } = await talk(0);
     await site.bye(caller);

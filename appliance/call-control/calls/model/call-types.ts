@@ -6,6 +6,7 @@ import type { GuestRole } from '#cluster/contracts/call-control-conference.js';
 import type { RetentionClass } from '#cluster/contracts/recorder.js';
 import type { KeypadSurvey } from '#cluster/contracts/surveys.js';
 import type { AgentWord } from '#cluster/schema/emergencies.js';
+import type { Callback } from '../../acd/model/queue-entry.js';
 import type { EarlyMedia, EndedBy } from '../../ports/signalling-port.js';
 import type { RtpEndpoint } from '../../ports/tap-port.js';
 
@@ -146,6 +147,12 @@ export interface CallbackRequest {
   readonly status?: number;
   /** See `Callback`. */
   readonly isLast?: true;
+}
+
+/** The emergency callback that a later call from its number has cancelled. It returns if that call is a nuisance. */
+export interface DisplacedCallback {
+  readonly queuePosition: QueuePosition;
+  readonly callback: Callback;
 }
 
 /** The copy of one party's audio that rtpengine sends for a media tap. */
@@ -364,6 +371,7 @@ export interface CallState {
   readonly automated?: { readonly id: string; readonly claim: string };
   /** Set on a callback call: the request that it serves. */
   readonly callback?: CallbackRequest;
+  readonly displaced?: DisplacedCallback | undefined;
   /** Set for a queue call, which requires wrap-up by the seat that answered it. */
   readonly departmentId: string | undefined;
   /** The priority with which the call last left a queue. It applies again if the call returns there. */
@@ -553,6 +561,7 @@ export type CallEvent =
   | { readonly kind: 'overflowed'; readonly departmentId: string }
   | { readonly kind: 'movedByTrigger'; readonly queuePosition: QueuePosition }
   | { readonly kind: 'emergencyRaised'; readonly trigger: string }
+  | { readonly kind: 'callbackDisplaced'; readonly displaced: DisplacedCallback | undefined }
   | { readonly kind: 'triggerNoted'; readonly triggerId: string }
   /** Has no effect while another alert is open. */
   | { readonly kind: 'keywordAlerted'; readonly alert: Omit<KeywordAlert, 'sinceWallMs'> }

@@ -220,6 +220,9 @@ const HANDLERS: Handlers = {
   overflowed: applyToQueuePosition,
   movedByTrigger: applyToQueuePosition,
   emergencyRaised: applyToQueuePosition,
+  callbackDisplaced: (draft, { displaced }) => {
+    draft.change({ displaced });
+  },
   triggerNoted: (draft, { triggerId }) => {
     draft.change({ triggerId });
   },

@@ -56,6 +56,7 @@ class Bench {
       node: 'a',
       queue: this.queue,
       legs: this.legs,
+      onDisplaced: () => undefined,
       onRingChanged: () => undefined,
       findFlowDepartment: () => undefined,
       clock,
