@@ -472,6 +472,12 @@ export class SeatRegistry {
     return callId !== undefined && !this.#options.isOurCall(callId);
   }
 
+  /** Whether a seat that is in a call may have a second one. Only the node that dispatches it knows all its calls. */
+  mayHaveOtherCall(seatId: string): boolean {
+    const entry = this.#seats.get(seatId);
+    return entry !== undefined && (entry.calls.size > 1 || !this.#isOurs(entry));
+  }
+
   callBegan(seatId: string, callId: string, isPartners = false): void {
     const entry = this.#seats.get(seatId);
     if (entry === undefined) return;

@@ -1,11 +1,12 @@
 /** Handles a phone's requests to send a call elsewhere: REFER (RFC 3515) and redirect responses (call forwarding). */
+import type { Clock } from '#cluster/base/clock.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { LegFailed, LegRouter } from '../calls/leg-router.js';
 import { callerLegId } from '../calls/model/call-draft.js';
 import type { CallState, Leg, Party, TransferDestination } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
-import type { Referral, ReplacedDialog } from '../ports/signalling-port.js';
+import type { LegEvent, Referral, ReplacedDialog } from '../ports/signalling-port.js';
 import type { CallPlan, DialPlan } from '../routing/dial-plan.js';
 import type { RoutePlan } from '../routing/model/plan-route.js';
 import type { TrunkSelector } from '../trunks/trunk-selector.js';
@@ -21,8 +22,13 @@ export interface ReversedReferral extends ConsultationRequest {
 }
 
 export interface ReferHandlerOptions {
-  readonly legs: Pick<LegRouter, 'findCall'>;
-  readonly seats: Pick<SeatRegistry, 'findSeat' | 'isFirstCall' | 'isFirstCallAtPartner'>;
+  readonly legs: Pick<LegRouter, 'findCall' | 'onLeg'>;
+  readonly seats: Pick<
+    SeatRegistry,
+    'findSeat' | 'isFirstCall' | 'isFirstCallAtPartner' | 'mayHaveOtherCall'
+  >;
+  /** Whether the partner may have calls of which this node cannot hear. */
+  readonly isLinkDown: () => boolean;
   readonly dialPlan: Pick<DialPlan, 'planTransfer'>;
   readonly trunkSelector: TrunkSelector;
   readonly transfers: Pick<AttendedTransfers, 'complete' | 'findDialog'>;
@@ -37,6 +43,7 @@ export interface ReferHandlerOptions {
   };
   /** Sends a call to a destination as if the caller had dialled it. */
   readonly applyPlan: (call: CallSession, plan: CallPlan) => void;
+  readonly clock: Clock;
 }
 
 interface TransferRequest {
@@ -50,13 +57,54 @@ interface TransferRequest {
   readonly isReversed?: boolean;
 }
 
+/** Enough for a REFER that is retransmitted once, and then passed on by the partner. */
+const REFER_WAIT_MS = 1000;
+
 export class ReferHandler {
   readonly #options: ReferHandlerOptions;
   /** Calls that a phone has already forwarded once. Prevents a forwarding loop between two phones. */
   readonly #forwarded = new WeakSet<CallSession>();
+  /** The held call that each seat has just hung up, keyed by seat ID. The call has not been told yet. */
+  readonly #hungUp = new Map<
+    string,
+    { readonly call: CallSession; readonly agent: Leg; readonly end: () => void }
+  >();
 
   constructor(options: ReferHandlerOptions) {
     this.#options = options;
+  }
+
+  /**
+   * Passes an event on to its leg. The BYE of a held call waits, because a phone may send it right after a REFER in its
+   * consultation, which takes longer to get here.
+   */
+  onLeg(event: LegEvent): void {
+    const { legs, seats, isLinkDown, clock } = this.#options;
+    const call = event.kind === 'ended' && event.by === 'party' ? legs.findCall(event.legId) : undefined;
+    const agent = [call?.state.caller, call?.state.other].find((leg) => leg?.legId === event.legId);
+    // A phone knows nothing of a commanded hold. After a failed transfer, the BYE does not end the call anyway.
+    const mayEndHeld =
+      agent?.isHolding === true && agent.isHeldByCommand !== true && agent.transferFailedWallMs === undefined;
+    const seatId = mayEndHeld && agent.party.kind === 'seat' ? agent.party.seatId : undefined;
+    if (
+      call?.state.name !== 'talking' ||
+      agent === undefined ||
+      seatId === undefined ||
+      !(seats.mayHaveOtherCall(seatId) || isLinkDown())
+    ) {
+      legs.onLeg(event);
+      return;
+    }
+    const end = (): void => {
+      timer.cancel();
+      this.#hungUp.delete(seatId);
+      // A REFER may have gone to the partner, so the agent is rung again as after a failed transfer.
+      if (isLinkDown()) call.apply({ kind: 'transferRefused', legId: agent.legId });
+      legs.onLeg(event);
+    };
+    const timer = clock.schedule(REFER_WAIT_MS, end);
+    this.#hungUp.get(seatId)?.end();
+    this.#hungUp.set(seatId, { call, agent, end });
   }
 
   /**
@@ -86,13 +134,16 @@ export class ReferHandler {
    *   older than the consultation.
    */
   onReversed(reversed: ReversedReferral): number | undefined {
-    const { call, agent } = this.#options.transfers.findDialog(reversed) ?? {};
+    const hungUp = this.#hungUp.get(reversed.seatId);
+    const { call, agent } = this.#options.transfers.findDialog(reversed) ?? hungUp ?? {};
     if (call?.state.name !== 'talking' || agent === undefined) return undefined;
     const { caller, other, openedWallMs } = call.state;
     if (openedWallMs >= reversed.openedWallMs) return undefined;
-    const stays = agent === caller ? other : caller;
+    const stays = agent.legId === caller.legId ? other : caller;
     const request = { call, legId: agent.legId, seatId: reversed.seatId, stays, isReversed: true };
-    return this.#transfer(request, reversed.referral);
+    const status = this.#transfer(request, reversed.referral);
+    if (call === hungUp?.call) hungUp.end();
+    return status;
   }
 
   /**
@@ -112,7 +163,7 @@ export class ReferHandler {
     return partner.reverse(reversed).then((response) => {
       // Refer-To then has the number of a patient who is still on the line.
       const number = response === undefined && isHeldAtPartner ? '' : referral.number;
-      return response?.status ?? this.#transfer(request, { number, replaced });
+      return response?.status ?? this.onReversed(reversed) ?? this.#transfer(request, { number, replaced });
     });
   }
 

@@ -196,8 +196,10 @@ export function wireInbound(
     trunkSelector,
     transfers,
     partner,
+    isLinkDown: () => hasPartner && !partner.isUp && !seats.areAllOurs,
     limits: admission,
     applyPlan: inbound.applyPlan.bind(inbound),
+    clock,
   });
   const redirects = new CarrierRedirects({ telephony, dialPlan, log });
   return { load, admission, rejectedEmergencies, inbound, refer, redirects, pickup };

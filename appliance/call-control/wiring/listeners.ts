@@ -118,7 +118,7 @@ export function createSignallingListener({
     onIncoming: (incoming) => {
       if (!recovery.interceptInvite(incoming)) inbound.route(incoming);
     },
-    onLeg: legs.onLeg.bind(legs),
+    onLeg: refer.onLeg.bind(refer),
     onRenegotiation: legs.onRenegotiation.bind(legs),
     credentialsFor: legs.credentialsFor.bind(legs),
     onOfferAsked: withSendRecv,

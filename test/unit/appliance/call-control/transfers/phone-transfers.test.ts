@@ -254,6 +254,52 @@ specInEachDialog('a transfer at the phone before the answer', (it, open) => {
   });
 });
 
+specInEachPlacement(
+  'a phone that hangs up the held call before the 202 of a REFER in the consultation',
+  (it, placement) => {
+    for (const [dialled, isLoggedIn] of [
+      [MAIN, true],
+      [PATIENT, true],
+      [PATIENT, false],
+    ] as const)
+      for (const isAnswered of [true, false])
+        for (const referAfterMs of [0, 500])
+          it(`transfers a call to ${dialled}: ${JSON.stringify({ isLoggedIn, isAnswered, referAfterMs })}`, async () => {
+            const { pair, atAgent, agentLeg, refer, untilResponse, consult, describe } = await openHeld(
+              placement,
+              dialled,
+              AGENT,
+              isLoggedIn,
+            );
+            const second = await consult();
+            if (isAnswered) await pair.answer(second.targetLeg);
+            pair.hangUp(agentLeg);
+            await pair.clock.advance(referAfterMs);
+            // The SIP engine no longer knows the dialog that the REFER names.
+            assert.is(await untilResponse(refer(PATIENT, 'ended', second.ownLeg, atAgent)), 202);
+            await pair.clock.advance(3000);
+            assert.equal(describe(), isAnswered ? TRANSFERRED : RINGING);
+          });
+
+    it('has the agent rung again if the link between the nodes is down', async () => {
+      const { pair, atPatient, agentLeg, consult, session } = await openHeld(placement);
+      await consult();
+      atPatient.disconnect();
+      pair.hangUp(agentLeg);
+      await pair.clock.advance(3000);
+      assert.is(session.state.name, 'waiting');
+    });
+
+    it('ends that call if no REFER follows', async () => {
+      const { pair, agentLeg, consult, describe } = await openHeld(placement);
+      await pair.answer((await consult()).targetLeg);
+      pair.hangUp(agentLeg);
+      await pair.clock.advance(1100);
+      assert.equal(describe(), [`${AGENT} talks to ${COLLEAGUE}`]);
+    });
+  },
+);
+
 specInEachPlacement('the call that a REFER names', (it, placement) => {
   it('rings the colleague again if the BYE of the consultation has overtaken the REFER', async () => {
     const { pair, agentLeg, refer, consult, describe } = await openHeld(placement);
