@@ -292,6 +292,8 @@ export interface OutgoingCall {
   readonly ringMs: number;
   /** Whether another trunk can be tried. If so, an unresponsive trunk fails early. */
   readonly hasBackup?: boolean;
+  /** Whether the earlier trunks are tried again afterwards. If so, a trunk that sends no response at all fails early. */
+  readonly isRetried?: boolean;
   /** Monotonic time until which a busy response may be caused by an INVITE from a process that has crashed. */
   readonly oldInviteUntilMs?: number;
   /** Asks the phone to answer by itself. Only the first device is asked; the others ring. */

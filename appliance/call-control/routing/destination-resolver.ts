@@ -77,9 +77,14 @@ export class DestinationResolver {
     const route = this.#findTrunk(target, state.homeNodeId, state.caller.party, this.#departmentsOf(state));
     // An agent who dials, as in a callback, hears what answers. An emergency caller must not be left with a mailbox.
     const isForCaller = findEmergencyLeg(state) === state.caller;
-    return route && isForCaller && !this.#isPublicService(target)
-      ? { ...route, needsAcceptance: true }
-      : route;
+    if (route === undefined || !isForCaller) return route;
+    const { number, trunkIds } = this.#options.telephony.emergencyExternal;
+    const isRetried = target.number === number && trunkIds.length > 1 && state.queuePosition !== undefined;
+    return {
+      ...route,
+      ...(isRetried && { isRetried }),
+      ...(!this.#isPublicService(target) && { needsAcceptance: true }),
+    };
   }
 
   #isPublicService({ trunkIds, number, redirect }: Extract<Target, { kind: 'trunk' }>): boolean {

@@ -205,7 +205,8 @@ export class OutgoingLeg {
     let status = 503;
     for (const [index, uri] of contacts.entries()) {
       if (this.#isOver) return;
-      const hasNext = index < contacts.length - 1 || this.#call.hasBackup === true;
+      const hasNext =
+        index < contacts.length - 1 || this.#call.hasBackup === true || this.#call.isRetried === true;
       try {
         this.#answered(await this.#inviteWithBusyRetry(uri, hasNext));
         return;

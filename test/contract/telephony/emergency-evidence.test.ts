@@ -62,6 +62,15 @@ spec('the duty mobile', (it) => {
     assert.equal(site.outcomes, []);
   });
 
+  for (const trunkIds of [['main'], ['main', 'backup']])
+    it(`is not left on a silent last trunk if it has another: ${trunkIds.join()}`, async () => {
+      const site = await new NightShift().start({ trunkIds });
+      site.callIn();
+      const target = { kind: 'trunk', trunkIds: trunkIds.slice(-1), number: DUTY_MOBILE } as const;
+      const route = site.control.destinations.find(target, site.control.calls.states[0]!);
+      assert.is(route?.isRetried ?? false, trunkIds.length > 1);
+    });
+
   it('is released if a seat answers during the prompt', async () => {
     const { site, caller, mobile } = await answerAtMobile();
     const agent = await site.answer(AGENT);

@@ -202,6 +202,14 @@ spec('outgoing leg', (it) => {
     assert.is(await bench.pass(3000), 'INVITE trunk, CANCEL trunk, failed 408');
   });
 
+  it('fails early on an unresponsive last trunk that is retried, but waits for a slow one', async () => {
+    const bench = new Bench({ devices: [['sip:trunk']], isRetried: true });
+    assert.is(await bench.pass(3000), 'INVITE trunk, CANCEL trunk, failed 408');
+    const slow = new Bench({ devices: [['sip:trunk']], isRetried: true });
+    slow.at('trunk').cbProvisional({ status: 100 });
+    assert.is(await slow.pass(30_000), 'INVITE trunk');
+  });
+
   it('fails later on a trunk that sends 100 but never rings', async () => {
     const bench = new Bench({ devices: [['sip:trunk']], hasBackup: true });
     bench.at('trunk').cbProvisional({ status: 100 });
