@@ -111,6 +111,8 @@ const RETRY_MS = 300_000;
  * within minutes.
  */
 const EMERGENCY_RETRY_MS = 20_000;
+/** An emergency must ring within 10 s, and the seat may be the only one, with an agent who was only muted. */
+const UNHEARD_SKIP_MS = 8000;
 const ATTEMPTS_MAX = 3;
 /**
  * Permanent failures: Not Found, Gone, Address Incomplete, Does Not Exist Anywhere (RFC 3261 21.4.5, 21.4.10, 21.4.22,
@@ -131,6 +133,11 @@ const DISPLACED_MAX = 1000;
 export function numberOf(call: CallState): string {
   const { party } = call.caller;
   return party.kind === 'trunk' ? shownNumber(party, call) : '';
+}
+
+function findUnheardSeatId({ caller, other, unheardLegId }: CallState): string | undefined {
+  const party = [caller, other].find((leg) => leg?.legId === unheardLegId)?.party;
+  return party?.kind === 'seat' ? party.seatId : undefined;
 }
 
 /** Whether the status came from the phone itself rather than from a timeout or a server error. */
@@ -185,18 +192,23 @@ export class CallbackService implements LegOwner {
     // The caller remains in the list of voicemails or of missed calls.
     if (reason === 'requested' && this.#isFull({ reason }, queuePosition.trigger)) return;
     const { nextCallId, clock } = this.#options;
-    this.#add(nextCallId(), queuePosition, {
-      number: party.written ?? numberOf(state),
-      trunkId: party.trunkId,
-      reason,
-      // A callback that is cut off is still owed to the first call.
-      ofCallId: state.callback?.ofCallId ?? state.callId,
-      homeNodeId: state.homeNodeId,
-      attempts: 0,
-      dueWallMs: clock.wallMs() + (reason === 'requested' ? ORIGINAL_CALL_TIMEOUT_MS : 0),
-      ...(isUrgent(state) && hasTalked(state, clock.wallMs()) && { isLast: true }),
-      ...(isUrgent(state) && state.callback !== undefined && { attemptCallId: state.callId }),
-    });
+    this.#add(
+      nextCallId(),
+      queuePosition,
+      {
+        number: party.written ?? numberOf(state),
+        trunkId: party.trunkId,
+        reason,
+        // A callback that is cut off is still owed to the first call.
+        ofCallId: state.callback?.ofCallId ?? state.callId,
+        homeNodeId: state.homeNodeId,
+        attempts: 0,
+        dueWallMs: clock.wallMs() + (reason === 'requested' ? ORIGINAL_CALL_TIMEOUT_MS : 0),
+        ...(isUrgent(state) && hasTalked(state, clock.wallMs()) && { isLast: true }),
+        ...(isUrgent(state) && state.callback !== undefined && { attemptCallId: state.callId }),
+      },
+      findUnheardSeatId(state),
+    );
   }
 
   /** Whether the call is an unanswered callback to this number. */
@@ -573,7 +585,7 @@ export class CallbackService implements LegOwner {
     };
     if (this.#hasReached(call, callback)) this.#record({ entryId, queuePosition, callback: again }, 'done');
     else if (attempts < (isLast === true ? 1 : ATTEMPTS_MAX) && (isEmergency || !NO_SUCH_NUMBER.has(status)))
-      this.#add(entryId, queuePosition, again);
+      this.#add(entryId, queuePosition, again, findUnheardSeatId(call));
     else if (isEmergency) this.#add(entryId, queuePosition, { ...again, ...GIVEN_UP });
     else this.#record({ entryId, queuePosition, callback: again }, 'givenUp');
   }
@@ -676,8 +688,11 @@ export class CallbackService implements LegOwner {
     };
   }
 
-  /** An abandoned emergency for which the queue has no room is left to the list of emergencies. */
-  #add(entryId: string, wanted: QueuePosition, asked: Callback): void {
+  /**
+   * An abandoned emergency for which the queue has no room is left to the list of emergencies.
+   * @param unheardSeatId A seat that has answered this caller without a sound. Its colleagues get the callback first.
+   */
+  #add(entryId: string, wanted: QueuePosition, asked: Callback, unheardSeatId?: string): void {
     const { queue, node: mediaNode } = this.#options;
     const queuePosition = this.#mergePositions(wanted, asked.number);
     const dueWallMs = Math.max(asked.dueWallMs, this.#closedUntil({ queuePosition, callback: asked }) ?? 0);
@@ -705,6 +720,7 @@ export class CallbackService implements LegOwner {
       arrivedWallMs,
       mediaNode,
       callback,
+      ...(unheardSeatId !== undefined && { skippedUntil: { [unheardSeatId]: dueWallMs + UNHEARD_SKIP_MS } }),
     };
     queue.apply({ kind: 'entryArrived', entry, ...(trigger === undefined ? {} : { trigger }) });
   }

@@ -172,6 +172,19 @@ spec('a seat that answers an emergency and sends no audio', (it) => {
       assert.equal([caller.state, agent.state, site.ringing(), site.alert], ['up', 'over', [], undefined]);
     });
 
+  for (const hasColleague of [true, false])
+    it(`is passed over by the callback for 8 s, which then rings ${hasColleague ? 'a colleague' : 'it'}`, async () => {
+      const site = await new NightShift().start();
+      site.muted.add(AGENT);
+      const caller = site.callIn();
+      await site.pickUp(AGENT);
+      await site.clock.advance(TARGET_MS);
+      await site.bye(caller);
+      assert.is(await site.peakDuring(7000, () => site.ringing(AGENT).length), 0);
+      if (hasColleague) await site.logIn('a', '8002');
+      assert.ok((await site.timeUntil(() => site.rings(hasColleague ? '8002' : AGENT))) < 1500);
+    });
+
   it('gets the duty mobile rung if it has no colleague', async () => {
     const site = await new NightShift().start();
     site.muted.add(AGENT);

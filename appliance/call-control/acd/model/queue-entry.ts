@@ -122,7 +122,8 @@ export function ringsSince({ sinceWallMs }: EmergencyMark, { callback }: QueueEn
 export type NewEntry = Pick<
   QueueEntry,
   'callId' | 'departmentId' | 'priority' | 'skills' | 'arrivedWallMs' | 'mediaNode' | 'callback'
->;
+> &
+  Partial<Pick<QueueEntry, 'skippedUntil'>>;
 
 export function openEntry(entry: NewEntry, nowWallMs: number): QueueEntry {
   return {
@@ -131,7 +132,7 @@ export function openEntry(entry: NewEntry, nowWallMs: number): QueueEntry {
     emergency: undefined,
     offer: undefined,
     offersMade: 0,
-    skippedUntil: {},
+    skippedUntil: entry.skippedUntil ?? {},
     isCallbackOffered: false,
     announcedWallMs: undefined,
   };
