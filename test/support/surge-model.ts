@@ -68,6 +68,8 @@ export class SurgeModel {
   readonly #queuedMs = new Map<string, number>();
   readonly #ordinaryWaitsMs: number[] = [];
   #calls = 0;
+  /** How many emergencies have got a seat while an earlier one was waiting. */
+  overtakings = 0;
 
   constructor(rules: SurgeRules, rng: Rng) {
     this.#rules = rules;
@@ -153,6 +155,7 @@ export class SurgeModel {
     waitsMs.push(this.#clock.wallMs() - (raisedMs ?? this.#queuedMs.get(callId)!));
     this.#queuedMs.delete(callId);
     this.#raisedMs.delete(callId);
+    if ([...this.#raisedMs.values()].some((ms) => ms < (raisedMs ?? 0))) this.overtakings += 1;
     this.#setSeat(seatId, 'talking');
     this.#clock.schedule(drawExponential(this.#rng, this.#rules.handlingMs), () => {
       this.#setSeat(seatId, 'ready');

@@ -52,11 +52,13 @@ spec('emergency calls in a surge', { deadlineMs: 120_000 }, (it) => {
     });
   }
 
-  it('rings for 95 % within 10 s when one call in ten is an emergency', async (t) => {
+  it('rings for 95 % within 10 s, and in their order, when one call in ten is an emergency', async (t) => {
     const rules = { ...HOSPITAL, nodes: ['a', 'b'], erlang: 67.5, reserve: 1, emergencyShare: 0.1 } as const;
-    const waitsMs = (await new SurgeModel(rules, seededRng(t.seed)).run(2000)).slice(UNCOUNTED);
+    const model = new SurgeModel(rules, seededRng(t.seed));
+    const waitsMs = (await model.run(2000)).slice(UNCOUNTED);
     const share = waitsMs.filter((ms) => ms <= 10_000).length / waitsMs.length;
     process.stdout.write(`  ${(share * 100).toFixed(1)} % `);
+    assert.is(model.overtakings, 0);
     assert.ok(share >= 0.95, `${(share * 100).toFixed(1)} %`);
   });
 });

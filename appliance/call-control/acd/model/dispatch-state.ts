@@ -33,10 +33,15 @@ import type { DispatchSettings } from './dispatch-settings.js';
 import type { DispatchEvent, DispatchState, DispatchStep } from './dispatch-types.js';
 import { withHandlingTime } from './estimate-wait.js';
 import { isAnotherFree, offerCalls } from './offer-calls.js';
-import { applyPartner, expirePartnerOffers, type PartnerEvent } from './partner-events.js';
+import {
+  applyPartner,
+  expirePartnerOffers,
+  leaveToOlderEmergency,
+  type PartnerEvent,
+} from './partner-events.js';
 import { announcePosition, escalateEmergency, applyDeadlines } from './queue-deadlines.js';
 import { isCapped, isLiveEmergency, openEntry, type QueueEntry } from './queue-entry.js';
-import { marksOf, type Seat, type SeatUpdate } from './seat.js';
+import { canRing, marksOf, type Seat, type SeatUpdate } from './seat.js';
 
 const EXTERNAL_RETRY_MS = 5000;
 /**
@@ -187,7 +192,7 @@ function raise(
     return;
   }
   const emergency = { sinceWallMs, trigger, isExternalRinging: false };
-  draft.put(entry, { emergency, skippedUntil: {} });
+  draft.put(entry, { emergency, skippedUntil: entry.callback === undefined ? {} : entry.skippedUntil });
 }
 
 /** Retries the external number after a delay, indefinitely, because a busy line may become free. */
@@ -274,6 +279,8 @@ function changeSeat(draft: DispatchDraft, update: SeatUpdate): void {
   // Skip an unchanged seat, which would otherwise be published to the partner again.
   if (JSON.stringify(seat) !== JSON.stringify(before)) draft.seats.set(update.seatId, seat);
   draft.withdrawIfUnavailable(seat);
+  if (canRing(seat, true) && (before === undefined || !canRing(before, true)))
+    leaveToOlderEmergency(draft, seat.seatId);
 }
 
 /** A seat that becomes ready starts its idle time, and its missed-call count is reset. */

@@ -175,7 +175,9 @@ function firstSeat(draft: DispatchDraft, entry: QueueEntry, ringing: readonly Se
 /** Returns all available seats and withdraws their less urgent offers. */
 function allAvailableSeats(draft: DispatchDraft, entry: QueueEntry): readonly Seat[] {
   const urgent = draft.urgentSeats(entry);
-  const others = draft.seats.values().filter(({ seatId }) => !urgent.has(seatId));
+  const isKept = (seatId: string): boolean =>
+    draft.entries.get(draft.asked.get(seatId)?.callId ?? '')?.emergency !== undefined;
+  const others = draft.seats.values().filter(({ seatId }) => !urgent.has(seatId) && !isKept(seatId));
   const seats = [
     ...chooseAllSeats(entry, others, draft.nowWallMs),
     ...chooseUnattendedPhones(draft, entry, others),

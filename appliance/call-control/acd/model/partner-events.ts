@@ -12,7 +12,8 @@
  */
 import type { DispatchDraft } from './dispatch-draft.js';
 import type { DispatchEvent } from './dispatch-types.js';
-import type { QueueEntry } from './queue-entry.js';
+import { isLiveEmergency, type QueueEntry } from './queue-entry.js';
+import { inOrder } from './queue-order.js';
 import { marksOf, type Seat } from './seat.js';
 
 export type PartnerEvent = Extract<DispatchEvent, { readonly kind: `partner${string}` }>;
@@ -61,6 +62,22 @@ export function applyPartner(draft: DispatchDraft, event: PartnerEvent): void {
 export function expirePartnerOffers(draft: DispatchDraft): void {
   for (const [seatId, { callId, untilWallMs }] of draft.asked.entries())
     if (untilWallMs <= draft.nowWallMs || !draft.entries.has(callId)) draft.asked.delete(seatId);
+}
+
+/**
+ * Keeps a seat that has just become available for the partner, whose emergency has waited longer than this node's. The partner
+ * rings it as soon as it hears of it. Without this, each node would serve its own emergencies first.
+ */
+export function leaveToOlderEmergency(draft: DispatchDraft, seatId: string): void {
+  const waiting = draft.entries
+    .values()
+    .filter((one) => isLiveEmergency(one) && one.offer?.deadlineWallMs === undefined);
+  const [first, ...later] = inOrder(waiting, draft.settings.ageingMs, draft.nowWallMs);
+  if (first !== undefined && !draft.isOurs(first) && later.some((one) => draft.isOurs(one)))
+    draft.asked.set(seatId, {
+      callId: first.callId,
+      untilWallMs: draft.nowWallMs + PARTNER_OFFER_TIMEOUT_MS,
+    });
 }
 
 function isPartners(draft: DispatchDraft, callId: string): boolean {

@@ -209,3 +209,23 @@ spec('the seat for the callback to an abandoned emergency', (it) => {
     assert.is(bench.take(), 'withdraw k2 s2 escalated');
   });
 });
+
+spec('a seat that becomes available while emergencies wait on both nodes', (it) => {
+  for (const state of ['ready', 'wrapUp'] as const)
+    for (const [partnersAfterMs, atMs] of [
+      [-1, 100],
+      [1, 0],
+    ] as const)
+      it(`rings for this node's after ${String(atMs)} ms if it is ${atMs > 0 ? 'the later one' : 'the first'}: ${state}`, () => {
+        const bench = benchWith({ s1: { state: 'talking' } });
+        const emergency = {
+          sinceWallMs: START_MS + partnersAfterMs,
+          trigger: 'number',
+          isExternalRinging: false,
+        };
+        bench.partnerCaller('theirs', { emergency });
+        bench.arrive('ours', LIVE);
+        bench.seat('s1', { state });
+        assert.equal(timelineOf(bench, 500), { [atMs]: 'offer ours s1' });
+      });
+});
