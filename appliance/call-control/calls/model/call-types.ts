@@ -6,7 +6,6 @@ import type { GuestRole } from '#cluster/contracts/call-control-conference.js';
 import type { RetentionClass } from '#cluster/contracts/recorder.js';
 import type { KeypadSurvey } from '#cluster/contracts/surveys.js';
 import type { AgentWord } from '#cluster/schema/emergencies.js';
-import type { Callback } from '../../acd/model/queue-entry.js';
 import type { EarlyMedia, EndedBy } from '../../ports/signalling-port.js';
 import type { RtpEndpoint } from '../../ports/tap-port.js';
 
@@ -152,7 +151,11 @@ export interface CallbackRequest {
 /** The emergency callback that a later call from its number has cancelled. It returns if that call is a nuisance. */
 export interface DisplacedCallback {
   readonly queuePosition: QueuePosition;
-  readonly callback: Callback;
+  /** The `Callback` of its queue entry. */
+  readonly callback: Omit<CallbackRequest, 'entryId' | 'queuePosition' | 'status'> & {
+    readonly homeNodeId: string;
+    readonly dueWallMs: number;
+  };
 }
 
 /** The copy of one party's audio that rtpengine sends for a media tap. */
