@@ -7,6 +7,7 @@ import type { Grant } from '#cluster/contracts/key-vault.js';
 import type { ImmutableFiles } from '#ops/backup/target/immutable-files-port.js';
 import type { ApprovalKind, ApprovalRule } from './auth/model/approval-actions.js';
 import type { RiskWarning } from '#appliance/business/patients/screen-pop/schemas.js';
+import type { TaskSources } from '#appliance/business/patients/tasks/index.js';
 import type { UpgradeCheck } from '#ops/upgrade/upgrade-check-port.js';
 import type { Route } from './http/route.js';
 import type { RouteParts } from './http/route-registry.js';
@@ -61,6 +62,8 @@ export interface Hooks {
    * if the feature is set up or has any data. Of several features that give one name, one in use is enough.
    */
   readonly inUse?: Readonly<Record<string, string | (() => boolean)>>;
+  /** The feature's work on the task list. Each kind needs an entry in `taskKinds` of the browser's manifest. */
+  readonly taskSources?: TaskSources;
   readonly onAccountChanged?: (saved: AccountRecord, by: string) => Promise<void>;
   readonly onAgentRemoved?: (agentId: string) => Promise<void>;
   /** Runs before the approval of a recording request is saved. If it rejects, the request stays pending. */

@@ -171,6 +171,8 @@ export const CALL_CONTROL_CONTRACT = {
   /** Calls the external emergency number as an emergency from `caller` would. Takes up to 100 s. */
   testDutyMobile: method({ caller: optional(shortText) }).returns<DutyMobileResult>(),
   endCallback: method({ call: shortText }).returns<{ readonly isEnded: boolean }>(),
+  /** Postpones a callback while an agent has its task. It fails for an emergency, and once a seat rings for it. */
+  holdCallback: method({ call: shortText, forMs: integer(0) }).returns<{ readonly isHeld: boolean }>(),
   /** Lists the unhandled messages, which light the phones' message lamps. The panel repeats it after a restart. */
   setVoicemails: method({
     voicemails: array(object({ callId: shortText, departmentId: shortText })),

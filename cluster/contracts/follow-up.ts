@@ -1,7 +1,7 @@
 /** The methods of follow-up plans in the business process (docs/developer/follow-up.md). */
 import type { SpeechSegment } from '../rules/speech/model/speech-segment.js';
 import { method, type Done } from '../base/contract.js';
-import { array, oneOf, optional, string, text } from '../base/params.js';
+import { array, object, oneOf, optional, string, text } from '../base/params.js';
 
 const id = text(64);
 
@@ -65,6 +65,7 @@ export interface FollowUpTask {
   readonly id: string;
   readonly name: string;
   readonly number: string;
+  readonly department: string;
   readonly attempts: number;
   /** Another patient with this number has the same date of birth. */
   readonly hasTwin: boolean;
@@ -97,7 +98,14 @@ export const FOLLOW_UP_CONTRACT = {
   }>(),
   /** @param value Free text, or the position of an option from 1. */
   answerFollowUpCall: method({ ...agent, id, questionId: id, value: string }).returns<Done>(),
-  finishFollowUpCall: method({ ...agent, id, result: oneOf(...FOLLOW_UP_RESULTS) }).returns<Done>(),
+  /** `callId` and `supervisor` are as in `finishCallTask`. */
+  finishFollowUpCall: method({
+    ...agent,
+    id,
+    result: oneOf(...FOLLOW_UP_RESULTS),
+    callId: optional(id),
+    supervisor: optional(object({ accountId: text(200), departmentId: id })),
+  }).returns<{ readonly isAgentsWord: boolean }>(),
   /** Returns the names in the order of the refs. Follows merges. */
   patientNames: method({ refs: array(id) }).returns<{ readonly names: readonly string[] }>(),
 };

@@ -126,6 +126,8 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/business/patients/his-outbox/appointment-writes.ts',
       'appliance/business/patients/patient-index/stored-status.ts',
       'appliance/business/patients/patient-index/stored-time.ts',
+      'appliance/business/patients/tasks/model/merge-tasks.ts',
+      'appliance/business/patients/tasks/model/results.ts',
       'cluster/rules/appointments/model/change-text.ts',
       'cluster/rules/appointments/model/visit-time.ts',
     ],

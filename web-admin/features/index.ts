@@ -59,6 +59,7 @@ export { consents } from './patients/consents/feature.js';
 export { knowledge } from './patients/knowledge/feature.js';
 export { insights } from './patients/insights/feature.js';
 export { tickets } from './patients/tickets/feature.js';
+export { tasks } from './patients/tasks/feature.js';
 export { voicemail } from './patients/voicemail/feature.js';
 
 export { emergencies } from './channels/emergencies/feature.js';

@@ -3,6 +3,8 @@ import type { ComponentType } from 'react';
 import type { ApprovalRules } from '../auth/model/approval-actions.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { ContactSummary } from '#appliance/business/channels/contacts/schemas.ts';
+import type { TaskResult } from '#appliance/business/patients/tasks/model/results.ts';
+import type { PartView, TaskView } from '#appliance/business/patients/tasks/schemas.ts';
 import type { Days } from '#cluster/base/calendar.ts';
 import type { Placement } from '../navigation/model/plan-menu.ts';
 import type { TextKey, Translator } from './messages.ts';
@@ -13,6 +15,8 @@ export interface UiFeature {
   readonly pages?: readonly Page[];
   readonly contactParts?: readonly ContactPart[];
   readonly outcomeCharts?: readonly OutcomeChart[];
+  /** Keyed like the hook `taskSources`. */
+  readonly taskKinds?: Readonly<Record<string, TaskKind>>;
   /** Notices above every page. */
   readonly strips?: readonly ComponentType<FrameProps>[];
   readonly approvals?: ApprovalRules;
@@ -109,6 +113,25 @@ export interface ContactPart {
   readonly position: number;
   readonly roles: readonly string[];
   readonly appliesTo?: (contact: ContactSummary) => boolean;
+}
+
+export interface TaskPartProps {
+  readonly task: TaskView;
+  readonly part: PartView;
+  readonly reload: () => Promise<unknown>;
+}
+
+/** How the task list shows the parts of one source. Wrap each component in `lazyPage`. */
+interface TaskKind {
+  readonly title: TextKey;
+  /** Buttons beside the part. */
+  readonly Actions?: ComponentType<TaskPartProps>;
+  /** What the agent fills in during the call. */
+  readonly Form?: ComponentType<Pick<TaskPartProps, 'reload'>>;
+  /** A button in the page's heading. */
+  readonly Tool?: ComponentType;
+  /** Names the results that have no text `taskResult.<result>`. With a question, the agent confirms the result. */
+  readonly results?: Partial<Record<TaskResult, { readonly label: TextKey; readonly question?: TextKey }>>;
 }
 
 /** A card on the Outcomes page. It reads its feature's own route, which must admit `OUTCOME_READERS`. */

@@ -45,6 +45,7 @@ export { consents } from '../features/patients/consents/ui/feature.ts';
 export { knowledge } from '../features/patients/knowledge/ui/feature.ts';
 export { insights } from '../features/patients/insights/ui/feature.ts';
 export { tickets } from '../features/patients/tickets/ui/feature.ts';
+export { tasks } from '../features/patients/tasks/ui/feature.ts';
 export { voicemail } from '../features/patients/voicemail/ui/feature.ts';
 
 export { emergencies } from '../features/channels/emergencies/ui/feature.ts';

@@ -22,6 +22,7 @@ function combine(features: readonly UiFeature[]) {
     outcomeCharts: features
       .flatMap(({ outcomeCharts = [] }) => outcomeCharts)
       .sort((a, b) => a.position - b.position),
+    taskKinds: Object.fromEntries(features.flatMap(({ taskKinds = {} }) => Object.entries(taskKinds))),
     strips: features.flatMap(({ strips = [] }) => strips),
     screens: {
       gate: getScreen(features, 'gate'),

@@ -35,7 +35,7 @@ export interface AdminControl {
   readonly acd: Pick<Acd, 'state'>;
   readonly admission: Pick<Admission, 'drain' | 'isDraining' | 'isDrServing'>;
   readonly blf: Pick<BlfNotifier, 'setVoicemails'>;
-  readonly callbacks: Pick<CallbackService, 'alarms' | 'giveUp' | 'requestForConversation'>;
+  readonly callbacks: Pick<CallbackService, 'alarms' | 'giveUp' | 'hold' | 'requestForConversation'>;
   readonly calls: Pick<CallRegistry, 'opened' | 'states'>;
   readonly conferenceCommands: ConferenceCommands;
   readonly conferences: Pick<Conferences, 'alarms' | 'describe'>;

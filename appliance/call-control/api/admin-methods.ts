@@ -474,6 +474,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
       if (result.refusals !== undefined) await parts.lineTest.storeTraces();
       return result;
     },
+    holdCallback: (params) => ({ isHeld: control.callbacks.hold(params.call, params.forMs) }),
     endCallback: (params) => ({ isEnded: control.callbacks.giveUp(params.call) }),
   };
   return implement(CALL_CONTROL_CONTRACT, handlers, invalidParamError);

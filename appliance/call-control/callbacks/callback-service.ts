@@ -614,6 +614,20 @@ export class CallbackService implements LegOwner {
     return true;
   }
 
+  /**
+   * Makes a callback due only after this time, because an agent has taken it from the task list.
+   * @returns false if it is not pending on this node, is an emergency, or a seat is ringing for it.
+   */
+  hold(entryId: string, forMs: number): boolean {
+    const kept = this.#pending.get(entryId);
+    const isRinging = [...this.#rings.values()].some((ring) => ring.kept.entryId === entryId);
+    if (kept === undefined || kept.queuePosition.trigger !== undefined || isRinging) return false;
+    this.#leaveQueue(entryId);
+    const dueWallMs = this.#options.clock.wallMs() + forMs;
+    this.#add(entryId, kept.queuePosition, { ...kept.callback, dueWallMs });
+    return true;
+  }
+
   /** Schedules the first attempt now that the call in which the callback was requested has ended. */
   #onOriginalCallClosed(callId: string): void {
     const callbacks = [...this.#pending.values()];

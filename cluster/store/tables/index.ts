@@ -37,6 +37,7 @@ import { STAFFING_TABLES } from './staffing.js';
 import { SUPERVISION_TABLES } from './supervision.js';
 import { SURGE_TABLES } from './surge.js';
 import { SURVEYS_TABLES } from './surveys.js';
+import { TASKS_TABLES } from './tasks.js';
 import { TICKETS_TABLES } from './tickets.js';
 import { TRIAGE_TABLES } from './triage.js';
 import { WRITE_RECEIPTS_TABLES } from './write-receipts.js';
@@ -84,4 +85,5 @@ export const FEATURE_TABLES = [
   WRITE_RECEIPTS_TABLES,
   EMERGENCIES_TABLES,
   SIP_TRACES_TABLES,
+  TASKS_TABLES,
 ] as const;

@@ -107,8 +107,8 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await click('OK');
     await see('Running');
 
-    await pages.goTo('call-lists');
-    await page.getByRole('button', { name: 'Take the next patient' }).click();
+    await pages.goTo('tasks');
+    await click('Next');
     await see('王珅您好');
     await inspect('call-list', '+86139****0001');
     const optOut = (isOptedOut: boolean) =>

@@ -66,7 +66,6 @@ spec('the list of emergencies in a browser', { deadlineMs: 240_000 }, (it, befor
       height: 768,
     });
     t.defer(() => pages.close());
-    pages.panel.answers.set('followUpCalls', { due: 0, isQuiet: false, task: null });
   });
 
   it('leads from the banner to an entry, which is taken and closed with an outcome', async () => {

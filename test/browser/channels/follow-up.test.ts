@@ -82,8 +82,8 @@ spec('follow-up in the panel', { deadlineMs: 200_000 }, (it, before) => {
 
     await scene.sendAdt('A03', PATIENT, { diagnosis: 'J18.9' });
     await scene.tick(3);
-    await pages.goTo('follow-up-calls');
-    await click('Take the next patient');
+    await pages.goTo('tasks');
+    await click('Next');
     await page.getByLabel('Date of birth').fill('19500518');
     await click('Verify');
     await see('This does not match the patient.');

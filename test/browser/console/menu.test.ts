@@ -46,8 +46,7 @@ const ADDRESSES_OF_1_3 =
   settings/hospital settings/own settings/setUp settings/file sharing/ID tickets/ID trunks/ID`.split(/\s+/);
 
 /** Pages that have nothing to show until the hospital uses their feature. */
-const OPTIONAL =
-  `broadcasts call-lists clinic-cancellations consents conversations follow-up follow-up-calls forecast insights
+const OPTIONAL = `broadcasts clinic-cancellations consents conversations follow-up forecast insights
   knowledge my-shifts outcomes quality reminders roster surveys`.split(/\s+/);
 
 let pages: PagesBrowser;

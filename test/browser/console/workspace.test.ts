@@ -251,7 +251,7 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
     await see('.my-seat.seat-ready');
     assert.equal(
       [await centre(), await count('.workspace-panel'), await count('button:disabled')],
-      ['知识库', 2, 0],
+      ['任务', 3, 0],
     );
     await show({}, call({ name: 'waiting', ringingSeatIds: ['seat-8001'] }));
     await see('.patient-card');

@@ -1,12 +1,11 @@
 /**
- * Browser tests of tickets, voicemail and missed calls, against an in-memory panel with a real rqlited. The user guide's
+ * Browser tests of tickets, against an in-memory panel with a real rqlited. The user guide's
  * screenshots are left in artefacts/panel-shots.
  */
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import { FakeClock } from '#cluster/base/clock.js';
-import { encryptCallNumbers, partyHashes } from '#cluster/store/cdr/call-numbers.js';
-import type { Statement, StorePort } from '#cluster/store/store-port.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { ensureDemoAccount } from '#web-admin/auth/demo-accounts.js';
@@ -22,41 +21,6 @@ import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 
 const DEADLINE_MS = 30_000;
-
-/** Plans five missed calls and three messages. */
-function planCalls(): Statement[] {
-  return Array.from({ length: 8 }, (_, at): Statement[] => {
-    const [callId, number] = [`m${String(at)}`, `+86139001${String(39_217 + at * 1371)}`];
-    const wallMs = Date.now() - (at + 1) * 37 * 60_000 - at * 7000;
-    const department = ['reception', 'appointments', 'pharmacy'][at % 3]!;
-    const call: Statement = [
-      `INSERT INTO calls (call_id, generation, revision, direction, caller, party_hash, department, opened_wall_ms, end_reason)
-        VALUES (?, 1, 1, 'inbound', ?, ?, ?, ?, ?)`,
-      callId,
-      encryptCallNumbers(dataKey, number, '').caller,
-      partyHashes(dataKey, number)[0]!,
-      department,
-      wallMs,
-      ['abandoned', 'abandoned', 'maxWait', 'closed'][at % 4]!,
-    ];
-    if (at < 5) return [call];
-    return [
-      call,
-      [
-        "INSERT INTO call_steps VALUES (?, 1, ?, 'voicemailStarted', 'a', ?)",
-        callId,
-        wallMs,
-        JSON.stringify({ department }),
-      ],
-      [
-        "INSERT INTO recording_parts VALUES (?1, ?1, 'a', 'outpatient', ?2, ?2, ?3, 1, '')",
-        callId,
-        wallMs,
-        at * 5300,
-      ],
-    ];
-  }).flat();
-}
 
 spec('tickets in a browser', { deadlineMs: 240_000 }, (it, before) => {
   let pages: PagesBrowser;
@@ -84,7 +48,6 @@ spec('tickets in a browser', { deadlineMs: 240_000 }, (it, before) => {
   before({ deadlineMs: 120_000 }, async (t) => {
     store = (await startRqlited(t)).client;
     await resetStore(store);
-    await store.execute(planCalls(), DEADLINE_MS);
     pages = await PagesBrowser.open({
       roles: ['dutyManager', 'agent'],
       departments: ['reception'],
@@ -167,11 +130,6 @@ spec('tickets in a browser', { deadlineMs: 240_000 }, (it, before) => {
     assert.equal(await store.query([sql], 'weak', DEADLINE_MS), [{ response_minutes: 5 }]);
   });
 
-  it('shows voicemail and missed calls', async () => {
-    await inspect('voicemail', 'voicemail', () => see('.ant-table-row'));
-    await inspect('missed-calls', 'missed-calls', () => see('.ant-table-row'));
-  });
-
   it("opens the caller's ticket with the keyboard, and keeps the text of a dismissed dialog", async () => {
     const { page } = pages;
     await report([callOf('c1', talkingAt('8001'))], [seatOf('8001', { state: 'talking', callId: 'c1' })]);
@@ -219,19 +177,5 @@ spec('tickets in a browser', { deadlineMs: 240_000 }, (it, before) => {
       (await read()).map(({ status }) => status),
       ['inProgress', 'open', 'resolved'],
     );
-  });
-
-  it('finds missed callers by department, and dismisses them together', async () => {
-    const { page } = pages;
-    await pages.goTo('missed-calls');
-    await page.getByLabel('Number, department or reason').fill('appointments');
-    await page.getByRole('checkbox', { name: 'Select this page' }).check();
-    await page.getByRole('group', { name: 'Bulk actions' }).getByRole('button', { name: 'Dismiss' }).click();
-    await button('Confirm (2)').click();
-    await page.getByText('Nothing matches the search').waitFor();
-    await page.getByLabel('Number, department or reason').fill('139-0013-9217');
-    await page.getByRole('checkbox', { name: /9217$/ }).waitFor();
-    const sql = "SELECT call_id FROM call_steps WHERE kind = 'missedCallDismissed' ORDER BY call_id";
-    assert.equal(await store.query([sql], 'weak', DEADLINE_MS), [{ call_id: 'm1' }, { call_id: 'm4' }]);
   });
 });

@@ -78,11 +78,11 @@ spec('two signatures in a browser', { deadlineMs: 240_000 }, (it) => {
     await click('Sign and approve');
     await page.getByText('王芳').waitFor({ state: 'detached' });
     const openGrants = async (): Promise<void> => {
-      await click(/Standing grants|长期授权/);
+      await click(/Voicemail grants|留言授权/);
       await see('张敏, 李伟');
     };
-    await inspect('voicemail-grants', 'voicemail', openGrants);
-    await inspect('voicemail-listeners', 'voicemail', async () => {
+    await inspect('voicemail-grants', 'tasks', openGrants);
+    await inspect('voicemail-listeners', 'tasks', async () => {
       await openGrants();
       await click(/Change or renew|变更或续期/);
       await page.getByRole('checkbox', { name: '陈静' }).uncheck();

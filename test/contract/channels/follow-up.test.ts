@@ -1,4 +1,5 @@
 /** Follow-up plans from the HL7 feed to the record in the HIS, on two business processes, a panel and a test store. */
+import type { TaskList, TaskView } from '#appliance/business/patients/tasks/schemas.js';
 import { saveFollowUpSettings } from '#appliance/business/channels/follow-up/index.js';
 import type { OutcomeWeek, PlanView } from '#appliance/business/channels/follow-up/schemas.js';
 import {
@@ -56,9 +57,23 @@ async function untilRecord(scene: FollowUpScene, { id }: Person): Promise<Questi
 async function takeCall(scene: FollowUpScene) {
   await scene.tick(3);
   const agent = await scene.user('agent');
-  const { id } = JSON.parse((await agent('follow-up/calls/next', {})).body) as { id: string };
-  const read = async () => (JSON.parse((await agent('follow-up/calls')).body) as { task: FollowUpTask }).task;
-  return { id, read, post: (action: string, body: object) => agent(`follow-up/calls/${id}/${action}`, body) };
+  const { task } = JSON.parse((await agent('tasks/take', { source: 'followUp' })).body) as { task: TaskView };
+  const { id } = task.parts[0]!;
+  const read = async () => ({
+    ...(JSON.parse((await agent('follow-up/calls')).body) as { task: FollowUpTask }).task,
+    listed: (JSON.parse((await agent('tasks')).body) as TaskList).tasks[0]!,
+  });
+  return {
+    id,
+    read,
+    post: (action: string, body: object) =>
+      agent(
+        action === 'call' || action === 'result'
+          ? `tasks/${task.id}/${action}`
+          : `follow-up/calls/${id}/${action}`,
+        body,
+      ),
+  };
 }
 
 spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
@@ -220,7 +235,7 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     const resume = stallIndexing(scene.nodes.site.a, scene.nodes.site.b);
     await scene.sendAdt('A01', LI, { visit: 'V2', isIndexed: false });
     assert.equal(await scene.nodes.claimCalls(), []);
-    assert.is((await post('dial', {})).status, 503);
+    assert.is((await post('call', {})).status, 503);
     await press();
     await press(WANG.birth);
     assert.match(await press('4'), '"isEmergency":true');
@@ -390,30 +405,31 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     assert.equal([scene.nodes.centre.smsReceived(), await scene.nodes.claimCalls()], [[], []]);
     assert.match((await post('verify', { digits: LI.birth })).body, 'false');
     const task = await read();
-    assert.equal([task.hasTwin, task.step, task.number], [true, 'identify', '+86139****0001']);
-    assert.not.match(JSON.stringify({ ...task, id: '' }), CLINICAL);
+    assert.equal([task.hasTwin, task.step, task.listed.number], [true, 'identify', '+86139****0001']);
+    assert.not.match(JSON.stringify(task).replaceAll(id, ''), CLINICAL);
     assert.is((await post('answer', { questionId: 'breath', value: '1' })).status, 400);
     assert.is(
       (await (await scene.user('agent'))(`follow-up/calls/${id}/verify`, { digits: WANG.birth })).status,
       404,
     );
 
-    await post('finish', { result: 'release' });
-    assert.match((await (await scene.user('agent', 'pharmacy'))('follow-up/calls/next', {})).body, 'null');
+    await post('result', { result: 'release' });
+    assert.match((await (await scene.user('agent', 'pharmacy'))('tasks/take', {})).body, 'null');
     const [enrolment] = await scene.listEnrolments();
     const outsider = await scene.user('supervisor', 'pharmacy');
     assert.is((await outsider(`follow-up/enrolments/${enrolment!.id}?language=zh`)).status, 404);
     assert.is((await outsider('follow-up/enrolments/search', {})).body, '[]');
   });
 
-  it('try again after a wrong number that no answered call supports', async (t) => {
-    const scene = await open(t, { channels: ['agent'] });
-    await scene.sendAdt('A03', WANG);
-    await (await takeCall(scene)).post('finish', { result: 'wrongNumber' });
-    assert.equal(await query('SELECT problem FROM follow_up_contacts WHERE agent_due_wall_ms IS NOT NULL'), [
-      { problem: 'noAnswer' },
-    ]);
-  });
+  for (const result of ['wrongNumber', 'declined'])
+    it(`continue after "${result}" without an answered call, which goes to a supervisor as in every call list`, async (t) => {
+      const scene = await open(t, { channels: ['agent'] });
+      await scene.sendAdt('A03', WANG);
+      assert.match((await (await takeCall(scene)).post('result', { result })).body, '"isAgentsWord":true');
+      assert.equal(await query('SELECT 1 FROM follow_up_contacts WHERE agent_due_wall_ms IS NOT NULL'), []);
+      assert.equal(await query('SELECT end_reason FROM follow_up_enrolments'), [{ end_reason: null }]);
+      assert.match((await (await scene.user('dutyManager'))('tasks')).body, 'supervisor to check');
+    });
 
   it('wait for room in the contact limit', async (t) => {
     const scene = await open(t, { channels: ['link'], days: [0, 1, 2] });

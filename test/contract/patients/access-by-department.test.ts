@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { EXAMPLE_PLANS } from '#appliance/business/channels/follow-up/model/examples.js';
 import { ConsentStore } from '#appliance/business/patients/consents/consent-store.js';
 import { dayOf } from '#cluster/base/calendar.js';
-import type { CallTask } from '#cluster/contracts/campaigns.js';
+import type { TaskList, TaskView } from '#appliance/business/patients/tasks/schemas.js';
 import { Attempts } from '#cluster/jobs/attempts.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import {
@@ -51,8 +51,9 @@ async function start(user: User, settings: object): Promise<string> {
   return typeof started === 'string' ? started : created.id;
 }
 
-async function take(user: User, id: string): Promise<CallTask> {
-  return (await user<{ task: CallTask }>(`call-lists/${id}/next`, {})).task;
+/** Takes the next patient of the one call list. */
+async function take(user: User): Promise<TaskView> {
+  return (await user<{ task: TaskView }>('tasks/take', { source: 'callList' })).task;
 }
 
 function listOf(header: string, rows: readonly string[]) {
@@ -167,8 +168,8 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
 
     const id = await start(cardiology, CALL_LIST);
     await scene.nodes.until(id, { waiting: 1 });
-    assert.is(await complaints(`call-lists/${id}/next`, {}), 'CAMPAIGN_NOT_FOUND');
-    assert.is((await take(cardiology, id)).script, '王珅 心内科 陈明');
+    assert.is(await complaints('tasks/take', { id: `callList.${id}` }), 'TASK_GONE');
+    assert.is((await take(cardiology)).script, '王珅 心内科 陈明');
     assert.equal(await scene.readReport(CARDIAC), ['callTaskTaken', 'campaignStarted']);
     assert.equal(await scene.readReport(PSYCHIATRIC), []);
   });
@@ -183,7 +184,7 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     assert.is(await start(manager, CALL_LIST), 'PANEL_BAD_REQUEST', 'no department could work on it');
     const id = await start(manager, { ...CALL_LIST, hisDepartments: ['CARD'] });
     await scene.nodes.until(id, { waiting: 1 });
-    assert.equal(await complaints('call-lists'), { lists: [], task: null });
+    assert.equal((await complaints<TaskList>('tasks')).tasks, []);
     assert.is(await complaints(`campaigns/${id}/recipients`, {}), 'PATIENT_OTHER_DEPARTMENT');
     assert.is(await complaints(`campaigns/${id}/report`), 'PATIENT_OTHER_DEPARTMENT');
     for (const user of [complaints, cardiology]) {
@@ -193,7 +194,7 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
       );
       assert.is(await user(`campaigns/${id}/control`, { action: 'stop' }), 'PATIENT_OTHER_DEPARTMENT');
     }
-    assert.is((await take(cardiology, id)).name, CARDIAC.name);
+    assert.is((await take(cardiology)).name, CARDIAC.name);
   });
 
   it('gives a campaign without an owner no unmapped clinic, says so, and follows every change of the map', async (t) => {
@@ -204,13 +205,13 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     const needsDepartment = async () =>
       (await manager<{ needsDepartment: boolean }[]>('campaigns'))[0]?.needsDepartment;
     await scene.nodes.tick();
-    assert.equal([await take(agent, id), await needsDepartment()], [null, true]);
+    assert.equal([await take(agent), await needsDepartment()], [null, true]);
 
     await scene.mapClinics({ CARD: ['complaints'], PSY: [] });
     scene.nodes.skip(120_000);
     await scene.nodes.until(id, { waiting: 1 });
     assert.is(await needsDepartment(), false);
-    assert.is((await take(agent, id)).name, CARDIAC.name);
+    assert.is((await take(agent)).name, CARDIAC.name);
   });
 
   it("keeps a department's campaign within the clinics of the department that it is moved to", async (t) => {
@@ -222,7 +223,7 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     await manager(`campaigns/${id}`, { ...CALL_LIST, departmentId: 'complaints' });
     scene.nodes.skip(120_000);
     await scene.nodes.tick();
-    assert.is(await take(await scene.user('agent', 'complaints'), id), null);
+    assert.is(await take(await scene.user('agent', 'complaints')), null);
     assert.equal(
       (await manager<{ needsDepartment: boolean }[]>('campaigns')).map((one) => one.needsDepartment),
       [true],
@@ -261,27 +262,21 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     const manager = await scene.user('dutyManager');
     const id = await start(manager, { ...CALL_LIST, departmentId: 'reception' });
     await scene.nodes.until(id, { waiting: 2 });
-    const numberOf = ({ name }: CallTask): string =>
+    const numberOf = ({ name }: TaskView): string =>
       (name === CARDIAC.name ? CARDIAC : PSYCHIATRIC).phones[0];
 
     // A caller ID can be forged, so a call from the number is no proof either.
-    const first = await take(agent, id);
+    const first = await take(agent);
     await scene.talk('c1', 'inbound', numberOf(first));
-    const unproven = await agent(`call-tasks/${first.id}/result`, { result: 'declined' });
-    const second = await take(agent, id);
+    const unproven = await agent(`tasks/${first.id}/result`, { result: 'declined' });
+    const second = await take(agent);
     await scene.talk('c2', 'outbound', numberOf(second));
-    const proven = await agent(`call-tasks/${second.id}/result`, { result: 'declined' });
+    const proven = await agent(`tasks/${second.id}/result`, { result: 'declined' });
 
     await scene.nodes.until(id, { 'delivered declined': 1, 'delivered declinedUnwritten': 1 });
     await scene.nodes.untilTrue('the HIS has a cancellation', () => scene.nodes.site.his.count('cancel') > 0);
     assert.is((await store.query(['SELECT 1 FROM his_outbox'], 'weak', 5000)).length, 1);
-    assert.equal(
-      [unproven, proven],
-      [
-        { ...DONE, isAgentsWord: true },
-        { ...DONE, isAgentsWord: false },
-      ],
-    );
+    assert.equal([unproven, proven], [{ isAgentsWord: true }, { isAgentsWord: false }]);
     const { tickets } = await manager<{ tickets: { subject: string; assignee: unknown }[] }>(
       'tickets/search',
       {},

@@ -3,7 +3,7 @@ import { planOpenConversation } from '#appliance/business/channels/conversations
 import { SurveyResponses } from '#appliance/business/channels/surveys/survey-responses.js';
 import { detect } from '#appliance/business/governance/risk/detect.js';
 import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
-import type { MissedCall } from '#appliance/business/patients/voicemail/schemas.js';
+import type { TaskList } from '#appliance/business/patients/tasks/schemas.js';
 import { RollUp } from '#appliance/business/workforce/reports/index.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
@@ -160,26 +160,23 @@ spec('numbers with the same last digits', { deadlineMs: 60_000 }, (it, before) =
     await startWith(...callsFrom(MOBILE, '13182345678', ...SIMILAR), [
       "UPDATE calls SET answered_wall_ms = NULL, end_reason = 'abandoned' WHERE call_id <> 'c4'",
     ]);
-    const list = async (): Promise<string[]> => {
-      const { httpStatus, ...calls } = await agent('GET', 'missed-calls');
-      return Object.values(calls as unknown as Record<string, MissedCall>).map(
-        (one) => `${one.callId} ${String(one.calls)}`,
+    const list = async (): Promise<string[]> =>
+      (await agent<TaskList>('GET', 'tasks')).tasks.flatMap(({ parts }) =>
+        parts.map(({ id, facts }) => `${id} ${facts[1]?.values?.['count'] ?? '1'}`),
       );
-    };
-    assert.equal(await list(), ['c3 1', 'c2 1', 'c1 2']);
-    await agent('POST', 'missed-calls/c3/dismiss', {});
-    assert.equal(await list(), ['c2 1', 'c1 2']);
+    assert.equal(await list(), ['c1 2', 'c2 1', 'c3 1']);
+    await agent('POST', 'tasks/missedCall.c3/result', { result: 'handled' });
+    assert.equal(await list(), ['c1 2', 'c2 1']);
   });
 
   it('are listed as missed emergencies before the others only for their own calls', async () => {
     await startWith(...callsFrom(MOBILE, ...SIMILAR), [
       "UPDATE calls SET answered_wall_ms = NULL, end_reason = 'abandoned', is_emergency = (call_id = 'c0')",
     ]);
-    const { httpStatus, ...calls } = await agent('GET', 'missed-calls');
-    const [first, ...others] = Object.values(calls as unknown as Record<string, MissedCall>);
-    assert.equal([first?.callId, first?.isEmergency], ['c0', true]);
+    const [first, ...others] = (await agent<TaskList>('GET', 'tasks')).tasks;
+    assert.equal([first?.id, first?.isUrgent], ['missedCall.c0', true]);
     assert.equal(
-      others.map(({ isEmergency }) => isEmergency),
+      others.map(({ isUrgent }) => isUrgent),
       SIMILAR.map(() => false),
     );
   });

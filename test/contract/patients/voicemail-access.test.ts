@@ -1,6 +1,6 @@
 /** Standing grants, voicemail tickets and missed calls, on a test store with real vaults. */
 import type { TicketView } from '#appliance/business/patients/tickets/schemas.js';
-import type { MissedCall, VoicemailView } from '#appliance/business/patients/voicemail/schemas.js';
+import type { TaskList } from '#appliance/business/patients/tasks/schemas.js';
 import { encryptCallNumbers, partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import { signManifest } from '#cluster/recording/manifest.js';
 import { BusinessNode } from '#test/support/business/business-node.js';
@@ -140,18 +140,24 @@ spec('voicemail and missed calls', { deadlineMs: 120_000 }, (it, before) => {
       [ticket.phone, ticket.department, ticket.createdWallMs],
       ['+8613800130901', 'reception', minute(5)],
     );
-    await agent.call('voicemails/talk/handled', {});
+    await agent.call('tasks/voicemail.talk/result', { result: 'handled' });
     await agent.send('PATCH', 'tickets/voicemail-first', { revision: 1, change: { status: 'resolved' } });
     assert.equal(await lit(), ['mixed', 'other']);
-    const { handled } = await agent.call<{ handled: VoicemailView[] }>('voicemails');
-    assert.equal(handled.map(({ callId }) => callId).sort(), ['first', 'talk']);
+    const { tasks } = await agent.call<TaskList>('tasks?list=done');
+    assert.equal(tasks.map(({ id }) => id).sort(), ['voicemail.first', 'voicemail.talk']);
   });
 
   it('lists a missed caller until the caller gets through, is called back, or is dismissed', async () => {
+    const read = async (user: User) =>
+      (await user.call<TaskList>('tasks')).tasks.filter(({ id }) => id.startsWith('missedCall'));
     const list = async (): Promise<readonly string[]> =>
-      (await agent.call<MissedCall[]>('missed-calls')).map(({ callId, calls, attempts }) =>
-        [callId, calls, attempts].join(' '),
-      );
+      (await read(agent)).map(({ parts: [part] }) => {
+        const countOf = (name: string) =>
+          part?.facts.find(({ text }) => text === `missedCalls.${name}`)?.values?.['count'];
+        return [part?.id, countOf('calls') ?? 1, countOf('attempts') ?? 0].join(' ');
+      });
+    const dismiss = (callId: string) =>
+      agent.send('POST', `tasks/missedCall.${callId}/result`, { result: 'handled' });
     await addCall('earlier', 9, '+8613900000001', { answered_wall_ms: minute(9) });
     await addCall('a1', 10, '+8613900000001');
     await addCall('a2', 11, '13900000001', { end_reason: 'maxWait' });
@@ -164,18 +170,20 @@ spec('voicemail and missed calls', { deadlineMs: 120_000 }, (it, before) => {
     await addCall('withheld', 14, '');
     await addCall('elsewhere', 14, '+8613900000005', { department: 'pharmacy' });
     await addCall('attempt', 15, '01065120002', { direction: 'outbound', end_reason: 'noAnswer' });
-    assert.equal(await list(), ['c 1 0', 'b 1 1', 'a2 2 0']);
-    assert.is((await agent.call<MissedCall[]>('missed-calls'))[0]?.caller, '+86139****0003');
-    assert.is((await agent.send('POST', 'missed-calls/elsewhere/dismiss')).statusCode, 404);
+    assert.equal(await list(), ['a2 2 0', 'b 1 1', 'c 1 0']);
+    assert.is((await read(agent))[2]?.number, '+86139****0003');
+    assert.is((await dismiss('elsewhere')).statusCode, 404);
     await addCall('through', 20, '+8613900000001', { answered_wall_ms: minute(20) });
     await addCall('back', 20, '01065120002', { direction: 'outbound', answered_wall_ms: minute(20) });
-    await agent.call('missed-calls/c/dismiss', {});
+    await dismiss('c');
     await site.execute(["UPDATE queue_entries SET state = 'givenUp'"]);
     assert.equal(await list(), ['promised 1 0']);
 
     await addCall('urgent', 21, '+8613900000006', { is_emergency: 1 });
     await addCall('unselected', 21, '+8613900000007');
-    await agent.call('missed-calls/dismiss', { callIds: ['promised', 'urgent', 'elsewhere'] });
+    await agent.call('tasks/dismiss', {
+      seen: ['promised', 'urgent', 'elsewhere'].map((id) => `missedCall.${id}`),
+    });
     assert.equal(await list(), ['urgent 1 0', 'unselected 1 0']);
     const audited =
       "SELECT 1 FROM audit_entries WHERE action = 'missedCallDismissed' AND subject = 'promised'";
@@ -183,8 +191,6 @@ spec('voicemail and missed calls', { deadlineMs: 120_000 }, (it, before) => {
       'the dismissal is audited',
       async () => (await site.store.query([audited], 'weak', 5000)).length > 0,
     );
-    assert.ok(
-      (await manager.call<MissedCall[]>('missed-calls')).some(({ callId }) => callId === 'elsewhere'),
-    );
+    assert.ok((await read(manager)).some(({ id }) => id === 'missedCall.elsewhere'));
   });
 });

@@ -1,4 +1,5 @@
 /** The lists of open work do not read a site's history (docs/developer/panel-speed.md). */
+import type { TaskList } from '#appliance/business/patients/tasks/schemas.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -68,10 +69,10 @@ spec('query plans', { deadlineMs: 60_000 }, (it, before) => {
       ],
       DEADLINE_MS,
     );
-    const { open } = await user<{ open: { callId: string }[] }>('GET', 'voicemails');
+    const { tasks } = await user<TaskList>('GET', 'tasks');
     assert.equal(
-      open.map(({ callId }) => callId),
-      ['old', 'new', 'new'],
+      tasks.map(({ id }) => id),
+      ['voicemail.old', 'voicemail.new'],
     );
     assert.is((await store.query(['SELECT * FROM open_voicemails'], 'weak', DEADLINE_MS)).length, 2);
     const plan = await explain('wall_ms LIMIT 500');

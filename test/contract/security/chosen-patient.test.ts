@@ -118,7 +118,7 @@ spec('a patient whom the agent has chosen', { deadlineMs: 60_000 }, (it, before)
     const { agent, dial, useUpLimit, putCall } = await open(t);
     await useUpLimit();
     await putCall('missed');
-    assert.equal(await agent('missed-calls/missed/call', {}), { outcome: 'done' });
+    assert.equal(await agent('tasks/missedCall.missed/call', {}), { outcome: 'done' });
     assert.equal([await dial('c1'), await dial('c2')], [OPEN, LIMITED]);
   });
 
@@ -131,7 +131,11 @@ spec('a patient whom the agent has chosen', { deadlineMs: 60_000 }, (it, before)
       ['c3', true, LIMITED],
     ] as const) {
       scene.panel.answers.set('dialCallTask', { number: `+86${NUMBER}`, isOwnList });
-      await agent('call-tasks/task/call', {});
+      scene.panel.answers.set('callLists', {
+        lists: [],
+        task: { id: 'task', name: '', number: NUMBER, attempts: 0, bar: null },
+      });
+      await agent('tasks/callList.task/call', {});
       assert.is(await dial(id), expected);
     }
   });

@@ -1,6 +1,6 @@
 /** A closed department's voicemail, its ticket and the missed calls on a lab site, with a node failure at the end. */
 import type { TicketSummary, TicketView } from '#appliance/business/patients/tickets/schemas.js';
-import type { MissedCall } from '#appliance/business/patients/voicemail/schemas.js';
+import type { TaskList } from '#appliance/business/patients/tasks/schemas.js';
 import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import type { Routing } from '#cluster/schema/routing.js';
@@ -133,14 +133,11 @@ spec('tickets and voicemail in the lab', { deadlineMs: 120_000 }, (it, before) =
     const call = await lab.trunk.call('carrier', MAIN, '13900139000');
     await clock.sleep(1000);
     await lab.trunk.command({ do: 'hangUp', call });
-    const list = () => panel.call<MissedCall[]>('agent', 'missed-calls');
-    const { callId } = await waitFor(
-      'the call is listed',
-      async () => (await list())[0] ?? notYet('none'),
-      SLOW,
-    );
+    const list = async () =>
+      (await panel.call<TaskList>('agent', 'tasks')).tasks.filter(({ id }) => id.startsWith('missedCall'));
+    const task = await waitFor('the call is listed', async () => (await list())[0] ?? notYet('none'), SLOW);
     await lab.logIn({ extension: '8001', hz: 0 }, '1001');
-    const dial = () => panel.call<{ outcome: string }>('agent', `missed-calls/${callId}/call`, {});
+    const dial = () => panel.call<{ outcome: string }>('agent', `tasks/${task.id}/call`, {});
     await waitFor(
       'the agent dials',
       () => dial().then(({ outcome }) => outcome === 'done' || notYet(outcome), notYet),

@@ -137,7 +137,7 @@ spec('panel during node failures', { deadlineMs: 240_000 }, (it, before) => {
     await fresh.page.locator('.strip', { hasText: `${UNSAVED}：节点 A, B 离线` }).waitFor();
     await fresh.goTo('overview');
     // This count needs a quorum, so the to-do list must not show it as zero.
-    await fresh.page.getByText('等待随访电话的患者：暂时无法查询').waitFor();
+    await fresh.page.getByText('等待去电的患者：暂时无法查询').waitFor();
     await fresh.goTo('approvals');
     await fresh.page.getByText('启用灾备站点').waitFor();
     await fresh.screenshot('primary-site-dark-approvals');

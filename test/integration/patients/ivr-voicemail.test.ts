@@ -1,5 +1,5 @@
 /** A typed prompt and a voicemail on a lab site: from the panel to the caller, and from the caller to the panel. */
-import type { VoicemailView } from '#appliance/business/patients/voicemail/schemas.js';
+import type { TaskList, TaskView } from '#appliance/business/patients/tasks/schemas.js';
 import { CallLab, CARRIER_HZ } from '#test/support/box/call-lab.js';
 import {
   clock,
@@ -19,11 +19,6 @@ const IVR_NUMBER = '01065129777';
 const PATIENT = '13800138000';
 const MESSAGE_MS = 3000;
 
-interface Lists {
-  readonly open: readonly VoicemailView[];
-  readonly handled: readonly VoicemailView[];
-}
-
 spec('voicemail in the lab', { deadlineMs: 200_000 }, (it, before) => {
   let lab: CallLab;
   let panel: RecordingClient;
@@ -42,7 +37,8 @@ spec('voicemail in the lab', { deadlineMs: 200_000 }, (it, before) => {
     );
   }
 
-  const list = (role: 'dutyManager' | 'supervisor'): Promise<Lists> => panel.call(role, 'voicemails');
+  const list = async (role: 'dutyManager' | 'supervisor', which = 'open'): Promise<readonly TaskView[]> =>
+    (await panel.call<TaskList>(role, `tasks?list=${which}`)).tasks;
 
   before(async (t) => {
     lab = await CallLab.start(t, box);
@@ -98,25 +94,26 @@ spec('voicemail in the lab', { deadlineMs: 200_000 }, (it, before) => {
     const left = await waitFor(
       'the message is listed',
       async () => {
-        const [found] = (await list('dutyManager')).open;
-        return found?.callback === 'waiting' && (found.durationMs ?? 0) >= MESSAGE_MS - 500
-          ? found
-          : notYet(found ?? 'no message');
+        const [found] = await list('dutyManager');
+        const seconds = Number(found?.parts[0]?.facts[0]?.values?.['seconds']);
+        const isWhole = found?.parts.length === 3 && found.state === 'open' && seconds >= MESSAGE_MS / 1000;
+        return isWhole ? { ...found, callId: found.parts[0]!.id } : notYet(found ?? 'no message');
       },
       SLOW,
     );
-    assert.equal([left.department, left.caller], ['reception', PATIENT]);
-    assert.match((await list('supervisor')).open[0]?.caller ?? '', '138****8000');
+    assert.equal([left.department, left.number], ['reception', PATIENT]);
+    assert.match((await list('supervisor'))[0]?.number ?? '', '138****8000');
     await panel.call('supervisor', `recordings/${left.callId}`);
     await assertRejects(panel.openPlayback(left.callId), /answered 403/);
     assert.is(mainToneOf((await panel.listen(left.callId)).caller), CARRIER_HZ);
 
-    await panel.call('supervisor', `voicemails/${left.callId}/handled`, {});
+    await panel.call('supervisor', `tasks/${left.id}/result`, { result: 'handled' });
     await waitFor(
       'the message is handled and its callback cancelled',
       async () => {
-        const { open, handled } = await list('dutyManager');
-        return (open.length === 0 && handled[0]?.callback === 'givenUp') || notYet({ open, handled });
+        const [open, [done]] = [await list('dutyManager'), await list('dutyManager', 'done')];
+        const isCancelled = done?.parts[0]?.facts[1]?.text === 'voicemailCallback.givenUp';
+        return (open.length === 0 && isCancelled) || notYet({ open, done });
       },
       SLOW,
     );

@@ -74,19 +74,21 @@ story("a call list takes an agent's result as the patient's only after an answer
   ).post(`approvals/${approvalId}/decision`, { decision: 'approve' });
   await start();
   t.defer(() => manager.post(`campaigns/${id}/control`, { action: 'stop' }));
-  const take = async () => (await agent.post<{ task: { id: string } }>(`call-lists/${id}/next`, {})).task.id;
+  const take = async () =>
+    (
+      await eventually('the list has a patient', () =>
+        agent.post<{ task: { id: string } }>('tasks/take', { id: `callList.${id}` }).catch(notYet),
+      )
+    ).task.id;
   const isAgentsWord = async (task: string) =>
-    (await agent.post<{ isAgentsWord: boolean }>(`call-tasks/${task}/result`, { result: 'reached' }))
-      .isAgentsWord;
+    (await agent.post<{ isAgentsWord: boolean }>(`tasks/${task}/result`, { result: 'reached' })).isAgentsWord;
   /** Dials the task's patient, and returns when the CDR has ended. */
   const call = async (task: string, isAnswered: boolean): Promise<void> => {
     const sql =
       "SELECT COUNT(*) FROM calls WHERE direction = 'outbound' AND ended_wall_ms IS NOT NULL AND seat = 'seat-8005'";
     const countEnded = async () => Number((await lab.query(sql, 'a'))[0]?.[0]);
     const before = await countEnded();
-    await eventually('the panel knows the seat', () =>
-      agent.post(`call-tasks/${task}/call`, {}).catch(notYet),
-    );
+    await eventually('the panel knows the seat', () => agent.post(`tasks/${task}/call`, {}).catch(notYet));
     const { id: leg } = await lab.until(lab.trunk, 'carrier', undefined, rings, 'the patient is called');
     if (isAnswered) {
       await lab.trunk.command({ do: 'answer', call: leg });

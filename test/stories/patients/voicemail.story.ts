@@ -1,7 +1,6 @@
+import type { TaskList } from '#appliance/business/patients/tasks/schemas.js';
 import type { TicketSummary } from '#appliance/business/patients/tickets/schemas.js';
 import type { RoutingResponse } from '#web-admin/features/telephony/routing/schemas.js';
-import type { ApiResponse } from '#web-admin/http/contract.js';
-import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { CARRIER_HZ } from '#test/support/box/call-lab.js';
 import { clock } from '#test/support/box/test-box.js';
 import { channelsOf, mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';
@@ -32,46 +31,61 @@ async function closePharmacy(manager: PanelSession): Promise<() => Promise<void>
   return () => activate(before);
 }
 
-story('a voicemail after hours becomes a ticket and plays under a standing grant', async (site, t) => {
-  const { lab } = site;
-  const manager = await site.panel('dutyManager');
-  for (const [language, text] of Object.entries(SHORT_GREETING)) {
-    await manager.put(`prompts/${language}/voicemail`, { text });
-    t.defer(() => manager.delete(`prompts/${language}/voicemail`));
-  }
-  t.defer(await closePharmacy(manager));
-  const supervisor = await site.panel('supervisor');
+story(
+  'a voicemail after hours is one task, which plays under a standing grant and is finished as a whole',
+  async (site, t) => {
+    const { lab } = site;
+    const manager = await site.panel('dutyManager');
+    for (const [language, text] of Object.entries(SHORT_GREETING)) {
+      await manager.put(`prompts/${language}/voicemail`, { text });
+      t.defer(() => manager.delete(`prompts/${language}/voicemail`));
+    }
+    t.defer(await closePharmacy(manager));
+    const supervisor = await site.panel('supervisor');
 
-  const call = await site.dial(PHARMACY_NUMBER, CALLER);
-  const { callId } = await site.untilCall(
-    CALLER,
-    'is recorded',
-    ({ recording }) => recording === 'recording',
-  );
-  await clock.sleep(MESSAGE_MS);
-  await lab.trunk.command({ do: 'hangUp', call });
+    const call = await site.dial(PHARMACY_NUMBER, CALLER);
+    const { callId } = await site.untilCall(
+      CALLER,
+      'is recorded',
+      ({ recording }) => recording === 'recording',
+    );
+    await clock.sleep(MESSAGE_MS);
+    await lab.trunk.command({ do: 'hangUp', call });
 
-  const { ticketId, revision, type, department } = await eventually('the ticket exists', async () => {
-    const { tickets } = await supervisor.post<{ tickets: TicketSummary[] }>('tickets/search', {
-      search: CALLER,
+    const { ticketId, type, department } = await eventually('the ticket exists', async () => {
+      const { tickets } = await supervisor.post<{ tickets: TicketSummary[] }>('tickets/search', {
+        search: CALLER,
+      });
+      return tickets[0];
     });
-    return tickets[0];
-  });
-  assert.equal([type, department], ['voicemail', 'pharmacy']);
+    assert.equal([type, department], ['voicemail', 'pharmacy']);
 
-  const play = (): Promise<Buffer> => supervisor.download(`voicemails/${callId}/audio`, {});
-  await assertRejects(play(), /answered 403/);
-  const approver = await RecordingClient.open(site.box, site.addressOf());
-  await approver.grantVoicemail('pharmacy');
-  assert.is(mainToneOf(channelsOf(await eventually('the message plays', play)).caller), CARRIER_HZ);
+    const play = (): Promise<Buffer> => supervisor.download(`voicemails/${callId}/audio`, {});
+    await assertRejects(play(), /answered 403/);
+    const approver = await RecordingClient.open(site.box, site.addressOf());
+    await approver.grantVoicemail('pharmacy');
+    assert.is(mainToneOf(channelsOf(await eventually('the message plays', play)).caller), CARRIER_HZ);
 
-  await eventually('the panel shows the waiting callback', async () => {
-    const { calls } = await supervisor.get<SiteSnapshot>('live');
-    return calls.some((one) => one.departmentId === 'pharmacy' && one.state === 'callback') || notYet(calls);
-  });
-  await supervisor.patch(`tickets/${ticketId}`, { revision, change: { status: 'resolved' } });
-  await eventually('the message is handled and its callback cancelled', async () => {
-    const lists = await supervisor.get<ApiResponse<'GET /api/voicemails'>>('voicemails');
-    return lists.handled.find((one) => one.callId === callId)?.callback === 'givenUp' || notYet(lists);
-  });
-});
+    const list = async (which: string) =>
+      (await supervisor.get<TaskList>(`tasks?list=${which}`)).tasks.filter(({ parts }) =>
+        parts.some((one) => one.callId === callId),
+      );
+    const { id, parts } = await eventually(
+      'the message, its ticket and its callback are one task',
+      async () => {
+        const tasks = await list('open');
+        const [task] = tasks;
+        return tasks.length === 1 && task?.parts.length === 3 && task.state === 'open' ? task : notYet(tasks);
+      },
+    );
+    await manager.post('tasks/take', { id });
+    await assertRejects(supervisor.post('tasks/take', { id }), /answered 409/);
+    await manager.post(`tasks/${id}/result`, { result: 'handled', seen: parts.map(({ key }) => key) });
+    await eventually('the message is handled and its callback cancelled', async () => {
+      const [open, [done]] = [await list('open'), await list('done')];
+      const isCancelled = done?.parts[0]?.facts[1]?.text === 'voicemailCallback.givenUp';
+      return (open.length === 0 && isCancelled) || notYet({ open, done });
+    });
+    assert.is((await supervisor.get<TicketSummary>(`tickets/${ticketId}`)).status, 'resolved');
+  },
+);

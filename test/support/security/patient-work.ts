@@ -3,6 +3,7 @@
  * first makes that object, so only the roles that may use the route pay for it.
  */
 import { saveFollowUpSettings } from '#appliance/business/channels/follow-up/index.js';
+import type { TaskList } from '#appliance/business/patients/tasks/schemas.js';
 import type { CONSENT_PAGE_CONTRACT } from '#cluster/contracts/consents.js';
 import type { ContractKey } from '#web-admin/http/contract.js';
 import { clientOf } from '../business/business-node.js';
@@ -123,24 +124,25 @@ async function enrol(site: LoneUserSite): Promise<string> {
 
 const ofFollowUpCall =
   (body: Aim['body'] = {}): Write =>
-  async (site) => ({
-    params: { id: await untilId(site, 'SELECT id FROM follow_up_contacts WHERE agent IS NOT NULL') },
-    body,
-  });
+  async (site) => {
+    await enrol(site);
+    await site.user.call('tasks/take', { source: 'followUp' });
+    return {
+      params: { id: await untilId(site, 'SELECT id FROM follow_up_contacts WHERE agent IS NOT NULL') },
+      body,
+    };
+  };
 
 const ofCallList: Write = async ({ nodes }) => {
   const id = await nodes.start({ channels: ['agent'], departmentId: 'reception' });
   await nodes.catchUp();
   await nodes.until(id, { waiting: 1 });
-  return { params: { id } };
+  return { body: { id: `callList.${id}` } };
 };
 
 const ofCallTask =
   (body: Aim['body'] = {}): Write =>
-  async ({ user }) => ({
-    params: { id: (await user.call<{ task: { id: string } }>('call-lists')).task.id },
-    body,
-  });
+  async ({ user }) => ({ params: { id: (await user.call<TaskList>('tasks')).tasks[0]!.id }, body });
 
 const ofMissedCall: Write = async ({ store, nodes }) => {
   await store.execute(
@@ -152,7 +154,7 @@ const ofMissedCall: Write = async ({ store, nodes }) => {
     ],
     DEADLINE_MS,
   );
-  return { params: { callId: 'missed' } };
+  return { body: { seen: ['missedCall.missed'] } };
 };
 
 /** These are the work of their roles, and must open nothing more. They are sent after the generated requests, in this order. */
@@ -186,16 +188,12 @@ export const PATIENT_WORK: Readonly<Partial<Record<ContractKey, Write>>> = {
     });
     return { params: { id: await signForm(site) } };
   },
-  'POST /api/missed-calls/:callId/call': ofMissedCall,
-  'POST /api/missed-calls/:callId/dismiss': ofMissedCall,
-  'POST /api/call-lists/:id/next': ofCallList,
-  'POST /api/call-tasks/:id/call': ofCallTask(),
-  'POST /api/call-tasks/:id/result': ofCallTask({ result: 'reached' }),
-  'POST /api/follow-up/calls/next': (site) => enrol(site).then(() => ({})),
-  'POST /api/follow-up/calls/:id/dial': ofFollowUpCall(),
+  'POST /api/tasks/dismiss': ofMissedCall,
+  'POST /api/tasks/take': ofCallList,
+  'POST /api/tasks/:id/call': ofCallTask(),
+  'POST /api/tasks/:id/result': ofCallTask({ result: 'reached' }),
   'POST /api/follow-up/calls/:id/verify': ofFollowUpCall({ digits: BIRTH }),
   'POST /api/follow-up/calls/:id/answer': ofFollowUpCall({ questionId: 'breath', value: '1' }),
-  'POST /api/follow-up/calls/:id/finish': ofFollowUpCall({ result: 'release' }),
   'POST /api/follow-up/enrolments/:id/stop': async (site) => ({ params: { id: await enrol(site) } }),
   'POST /api/follow-up/plans/:id/enrolling': { params: { id: 'heart' }, body: { isEnrolling: false } },
   'POST /api/articles/import': {

@@ -72,7 +72,6 @@ export const NOT_CARRIED_OUT: Readonly<Record<string, readonly ContractKey[]>> =
     'POST /api/vaults/:vaultId/rotate',
     'POST /api/voicemail-grants/:department/requests',
     'POST /api/voicemails/:callId/audio',
-    'POST /api/voicemails/:callId/handled',
   ],
   'it needs a real machine, a backup or a signed file (before-approval.test.ts)': [
     'POST /api/backups',

@@ -17,7 +17,6 @@ const PAGES: Readonly<Record<string, Guide>> = {
   audit: ['administrator/audit'],
   backups: ['administrator/backup'],
   broadcasts: ['agent/campaigns', 'broadcasts', '区域通知'],
-  'call-lists': ['agent/campaigns', 'call-lists', '外呼任务'],
   calls: ['agent/guide', 'for-supervisors', '主管功能'],
   certificates: ['administrator/panel', 'host-name-and-certificate', '主机名和证书'],
   'clinic-cancellations': ['agent/clinic-cancellations'],
@@ -35,7 +34,6 @@ const PAGES: Readonly<Record<string, Guide>> = {
   'end-of-support': ['administrator/upgrade', 'end-of-support', '支持期限'],
   flows: ['administrator/ivr-editor'],
   'follow-up': ['agent/follow-up'],
-  'follow-up-calls': ['agent/follow-up'],
   forecast: ['agent/staffing', 'forecast', '话务预测'],
   'go-live': ['administrator/go-live'],
   hardware: ['administrator/hardware'],
@@ -46,7 +44,6 @@ const PAGES: Readonly<Record<string, Guide>> = {
   keys: ['compliance/approval-keys'],
   knowledge: ['agent/knowledge-base'],
   login: ['administrator/two-people'],
-  'missed-calls': ['agent/tickets', 'missed-calls', '未接来电'],
   models: ['administrator/models'],
   'my-shifts': ['agent/staffing', 'my-shifts', '我的班表'],
   network: ['administrator/network'],
@@ -86,11 +83,11 @@ const PAGES: Readonly<Record<string, Guide>> = {
   surge: ['administrator/surge'],
   surveys: ['agent/surveys'],
   'syslog-snmp': ['administrator/syslog-snmp'],
+  tasks: ['agent/tasks'],
   tickets: ['agent/tickets'],
   triage: ['administrator/triage'],
   trunks: ['administrator/phones', 'add-a-trunk', '新增中继'],
   upgrade: ['administrator/upgrade'],
-  voicemail: ['agent/tickets', 'voicemail', '语音留言'],
   'web-chat': ['administrator/web-chat'],
 };
 
@@ -210,7 +207,7 @@ const ALARMS: Readonly<Record<string, Guide>> = {
   'vault. recorder.recordingKey recorder.recordingNoKey recorder.recordingSm2 recorder.recordingVault': [
     'administrator/key-vault',
   ],
-  voicemail: ['agent/tickets', 'voicemail', '语音留言'],
+  voicemail: ['agent/tasks', 'voicemail', '语音留言'],
 };
 
 const ROLES: Readonly<Record<Role, Guide>> = {

@@ -2,11 +2,11 @@
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { CallTask, CampaignsContract } from '#cluster/contracts/campaigns.js';
 import type { ParamsOf, ResultOf } from '#cluster/base/contract.js';
-import type { AgentResult } from '#cluster/schema/campaign-states.js';
 import type { CallerScope } from '../../base/model/roles.js';
 import { businessErrors } from '../../errors.js';
 import { readClinicMap } from '../../patients/access/clinic-map.js';
 import { mayServe } from '../../patients/access/model/clinic-scope.js';
+import { isAgentsWord } from '../../patients/tasks/model/results.js';
 import { setOptOut } from '../sms/opt-outs.js';
 import { writeAnswer } from './appointment-reminders.js';
 import { isQuiet, screen } from './campaign-dispatcher.js';
@@ -27,14 +27,6 @@ const RESERVATION_MS = 30 * MINUTE_MS;
 const CANDIDATES = 20;
 /** Another agent may take the same recipient at the same moment. */
 const TAKE_ATTEMPTS = 10;
-/** These claim that the agent has spoken to someone, and they end the attempts. */
-const SPOKEN_RESULTS: readonly AgentResult[] = [
-  'confirmed',
-  'declined',
-  'reached',
-  'wrongNumber',
-  'doNotContact',
-];
 const COUNT_DUE = `SELECT COUNT(*) AS due FROM campaign_recipients
   WHERE state = 'waiting' AND campaign_id = ? AND channel = 'agent' AND due_wall_ms <= ?`;
 
@@ -121,11 +113,11 @@ export async function finishTask(
     throw businessErrors.BUSINESS_BAD_PARAM({ field: 'result', expected: 'a result other than an answer' });
   if (result === 'doNotContact' && callId !== null)
     await setOptOut(parts, { number: recipient.content.number, isOptedOut: true, by: agent });
-  const isAgentsWord = callId === null && result !== undefined && SPOKEN_RESULTS.includes(result);
+  const isUnproven = isAgentsWord(result, callId !== null);
   const decided = decide();
-  if (isAgentsWord) await openPatientTicket(parts, 'agentsWord', decided, request.supervisor);
+  if (isUnproven) await openPatientTicket(parts, 'agentsWord', decided, request.supervisor);
   await recipients.save([await writeAnswer(parts, decided)]);
-  return { isAgentsWord };
+  return { isAgentsWord: isUnproven };
 }
 
 async function listCampaigns(

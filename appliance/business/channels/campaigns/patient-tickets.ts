@@ -4,6 +4,7 @@ import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import { mainDepartmentOf } from '#firmware-config/derive/dispatch-settings.js';
+import { CHECK_SUBJECT } from '../../patients/tasks/model/results.js';
 import { planOpenTicket, type NewTicket } from '../../patients/tickets/open-ticket.js';
 import { loadSla } from '../../patients/tickets/sla.js';
 import { planEvent } from '../../patients/tickets/ticket-store.js';
@@ -21,7 +22,7 @@ const SUBJECTS = {
   reassigned:
     '已提醒的预约已转给其他患者 The HIS has given an appointment of which the patient was told to another patient',
   notChosen: '患者要求取消，未指明哪个预约 Asked to cancel, without saying which appointment',
-  agentsWord: '未接通的外呼结果，请坐席主管核实 A result without an answered call: supervisor to check',
+  agentsWord: CHECK_SUBJECT,
 };
 
 const CLAIMS: Readonly<Record<string, string>> = {

@@ -5,6 +5,9 @@ import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import type { FollowUpContract, FollowUpTask } from '#cluster/contracts/follow-up.js';
+import { CHECK_SUBJECT, isAgentsWord } from '../../patients/tasks/model/results.js';
+import { planOpenTicket } from '../../patients/tickets/open-ticket.js';
+import { loadSla } from '../../patients/tickets/sla.js';
 import { admitContacts } from '../contact-limit/contact-limit.js';
 import { answer, decline, findCurrent, stepOf, verify, type Respondent } from './answers.js';
 import { retryIfChanged, type Contact } from './contact-store.js';
@@ -16,6 +19,7 @@ import { followUpHints } from './model/hints.js';
 
 type Agent = ParamsOf<FollowUpContract['followUpCalls']>;
 type TaskRequest = ParamsOf<FollowUpContract['dialFollowUpCall']>;
+type FinishRequest = ParamsOf<FollowUpContract['finishFollowUpCall']>;
 
 const RESERVATION_MS = 30 * MINUTE_MS;
 const RETRY_MS = 2 * HOUR_MS;
@@ -63,6 +67,7 @@ async function describe(parts: FollowUpParts, contact: Contact, request: Agent):
     id: contact.id,
     name: followed?.patient.name ?? '',
     number: followed?.number ?? '',
+    department: contact.plan.department,
     attempts: contact.agentAttempts,
     hasTwin: followed !== undefined && (await parts.patients.hasTwin(followed)),
     step: step.kind,
@@ -105,11 +110,7 @@ async function take(parts: FollowUpParts, request: Agent): Promise<string | null
 }
 
 /** Ends the agent's verification too, so that the person who answers the next call is asked again. */
-function decideFinish(
-  contact: Contact,
-  { result }: ParamsOf<FollowUpContract['finishFollowUpCall']>,
-  nowWallMs: number,
-): Contact {
+function decideFinish(contact: Contact, { result }: FinishRequest, nowWallMs: number): Contact {
   const released = { ...contact, agent: null, sessionHash: null, sessionUntilWallMs: 0 };
   if (contact.state !== 'open' || result === 'declined') return released;
   if (result === 'release') return { ...released, agentDueWallMs: nowWallMs };
@@ -121,6 +122,33 @@ function decideFinish(
     problem: result,
     agentDueWallMs: isRetried ? nowWallMs + RETRY_MS : null,
   };
+}
+
+/** Takes the patient off the agents' list, and asks a supervisor to check the result. The plan continues. */
+async function askSupervisor(parts: FollowUpParts, contact: Contact, request: FinishRequest): Promise<void> {
+  const { store, contacts, patients, dataKey, clock } = parts;
+  const { result, supervisor } = request;
+  const followed = await patients.findContacted(contact);
+  const claim =
+    result === 'declined'
+      ? '患者拒绝随访 declines the follow-up'
+      : '随访号码错误 wrong number for the follow-up';
+  const ticket = planOpenTicket(dataKey, await loadSla(parts), {
+    ticketId: `check-${contact.id}`,
+    type: 'request',
+    priority: 'high',
+    assignee: supervisor?.accountId,
+    department: supervisor?.departmentId ?? contact.plan.department,
+    channel: 'call',
+    patientRef: followed?.ref,
+    phone: followed?.number ?? '',
+    subject: CHECK_SUBJECT,
+    description: `${followed?.patient.name ?? ''} (${claim})`,
+    createdBy: '',
+    createdWallMs: nowOf(clock),
+  });
+  const finished = { ...decideFinish(contact, request, nowOf(clock)), agentDueWallMs: null };
+  await store.write([contacts.planSave(finished), ticket]);
 }
 
 export function agentHandlers(parts: FollowUpParts): Omit<Handlers<FollowUpContract>, 'patientNames'> {
@@ -170,11 +198,17 @@ export function agentHandlers(parts: FollowUpParts): Omit<Handlers<FollowUpContr
       }),
     finishFollowUpCall: (request) =>
       withTask(parts, request, async (contact) => {
+        // A patient whom the agent has verified has spoken, on whichever phone.
+        const isVerified = stepOf(contact, respondentOf(request), nowOf(clock)).kind === 'question';
+        if (isAgentsWord(request.result, request.callId !== undefined || isVerified)) {
+          await askSupervisor(parts, contact, request);
+          return { isAgentsWord: true };
+        }
         if (request.result === 'declined' && contact.endReason === null) await decline(parts, contact);
         await contacts.save(
           decideFinish((await contacts.find('c.id = ?', contact.id)) ?? contact, request, nowOf(clock)),
         );
-        return DONE;
+        return { isAgentsWord: false };
       }),
   };
 }

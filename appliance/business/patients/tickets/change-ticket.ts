@@ -20,7 +20,7 @@ type Columns = Record<string, SqlValue>;
 const TEXT_FIELDS = ['subject', 'description', 'phone'] as const;
 const CODED_FIELDS = ['status', 'type', 'priority', 'department', 'assignee', 'rating'] as const;
 
-function mayBeAssigned(account: AccountRecord, department: string): boolean {
+export function mayBeAssigned(account: AccountRecord, department: string): boolean {
   return (
     !account.isDisabled &&
     AGENT_ROLES.some((role) => account.roles.includes(role)) &&

@@ -12,7 +12,7 @@ export {
 export { changeTicket, listAssignees } from './change-ticket.js';
 export { ticketErrors } from './errors.js';
 export { planOpenTicket, type NewTicket } from './open-ticket.js';
-export { listCallerTickets, listContactTickets, searchTickets } from './search-tickets.js';
+export { listCallerTickets, listContactTickets, listTicketsToCall, searchTickets } from './search-tickets.js';
 export { loadSla, readSlaTargets, saveSlaTargets } from './sla.js';
 export { TicketAlarms } from './ticket-alarms.js';
 export { getTicket, planEvent } from './ticket-store.js';

@@ -3,13 +3,14 @@ import { partyHashes, decryptForDisplay } from '#cluster/store/cdr/call-numbers.
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { ServiceContext } from '../../base/context.js';
-import type { Actor } from '../../base/model/actor.js';
+import { scopeParameterOf, type Actor } from '../../base/model/actor.js';
 import { isSameNumber } from '../../base/model/directory-lookups.js';
 import { callerScopeOf, isInScope, type CallerScope } from '../../base/model/roles.js';
 import { findIdsOfNumber } from '../../base/number-matches.js';
 import { findCallPatient, findRefs, type AgentCall } from '../access/index.js';
 import { TicketSummary, type TicketFilter } from './schemas.js';
-import { summaryOf } from './ticket-store.js';
+import { mayBeAssigned } from './change-ticket.js';
+import { summaryOf, type TicketRow } from './ticket-store.js';
 
 const PAGE_SIZE = 20;
 const CALLER_TICKETS_MAX = 10;
@@ -133,4 +134,34 @@ export async function listContactTickets(
   return rows
     .filter(({ department }) => isInScope(callerScopeOf(actor), department))
     .map((row) => summaryOf(context, actor, row));
+}
+
+/**
+ * Lists the tickets that wait for a call, unresolved ones first. One that Wardline has opened for a patient waits until it is
+ * resolved. One that an agent has opened waits for its follow-up call from then on.
+ */
+export async function listTicketsToCall(
+  { store, dataKey, accounts }: ServiceContext,
+  actor: Actor,
+  limit: number,
+): Promise<readonly { row: TicketRow; number: string; subject: string; assignee: string | undefined }[]> {
+  const rows = await store.readLatest([
+    `SELECT * FROM tickets INDEXED BY tickets_unclosed WHERE status <> 'closed'
+      AND (?1 IS NULL OR department IN (SELECT value FROM json_each(?1)))
+      AND iif(status = 'resolved', type <> 'voicemail' AND created_by <> '', created_by = '')
+      AND channel <> 'risk' AND (phone_hash IS NOT NULL OR channel = 'voicemail')
+      ORDER BY status = 'resolved', created_wall_ms LIMIT ?2`,
+    scopeParameterOf(actor),
+    limit,
+  ]);
+  return rows.map((row) => {
+    // The task of an assignee who has left goes to the department.
+    const assignee = accounts.findAccount(row.assignee ?? '');
+    return {
+      row,
+      number: decryptForDisplay(dataKey, 'tickets.phone', row.phone),
+      subject: decryptForDisplay(dataKey, 'tickets.subject', row.subject),
+      assignee: assignee && mayBeAssigned(assignee, row.department) ? assignee.accountId : undefined,
+    };
+  });
 }

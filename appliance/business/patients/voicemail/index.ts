@@ -1,9 +1,10 @@
 /** The voicemail service, as the panel uses it. */
-export { dismissMissedCall, dismissMissedCalls, getMissedCall, listMissedCalls } from './missed-calls.js';
+export { dismissCallback, dismissMissedCall, listMissedCalls, type MissedCall } from './missed-calls.js';
 export {
   getVoicemail,
   listVoicemails,
   listWaiting,
   markHandled,
   resolveVoicemailTicket,
+  type Voicemail,
 } from './voicemails.js';

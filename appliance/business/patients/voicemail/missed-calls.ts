@@ -1,15 +1,29 @@
-/** The callback list. It is a query over the CDRs, so a later conversation with the caller clears an entry by itself. */
+/** The missed calls. They are a query over the CDRs, so a later conversation with the caller clears an entry by itself. */
 import { nowOf } from '#cluster/base/clock.js';
 import { groupBy } from '#cluster/base/group-by.js';
-import { requestErrors } from '#cluster/base/request-errors.js';
 import { PARTY, decryptParty } from '#cluster/store/cdr/call-numbers.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { ServiceContext } from '../../base/context.js';
-import { numberFor, scopeParameterOf, type Actor } from '../../base/model/actor.js';
+import { scopeParameterOf, type Actor } from '../../base/model/actor.js';
 import { identityOfNumber } from '../../base/model/directory-lookups.js';
 import { MISSED_CALLS_MAX } from './model/limits.js';
-import type { MissedCall } from './schemas.js';
 import { markCall } from './voicemails.js';
+
+/** The missed calls of one caller in one department. */
+export interface MissedCall {
+  /** The latest of them. */
+  readonly callId: string;
+  readonly firstCallId: string;
+  readonly wallMs: number;
+  readonly department: string;
+  readonly caller: string;
+  readonly endReason: string;
+  /** Whether any of them was an emergency. */
+  readonly isEmergency: boolean;
+  readonly calls: number;
+  /** Unanswered calls to this number since then. */
+  readonly attempts: number;
+}
 
 const LISTED_MS = 7 * 24 * 3_600_000;
 
@@ -62,6 +76,7 @@ function entriesOf(calls: readonly (ResultRow<typeof CALLS> & Pick<MissedCall, '
     };
     entries.set(department, {
       ...entry,
+      firstCallId: callId,
       isEmergency: entry.isEmergency || urgent === 1,
       calls: entry.calls + 1,
     });
@@ -69,7 +84,7 @@ function entriesOf(calls: readonly (ResultRow<typeof CALLS> & Pick<MissedCall, '
   return [...entries.values()];
 }
 
-async function readMissedCalls(
+export async function listMissedCalls(
   { store, dataKey, clock, directory }: ServiceContext,
   actor: Actor,
 ): Promise<MissedCall[]> {
@@ -84,44 +99,24 @@ async function readMissedCalls(
   );
 }
 
-export async function listMissedCalls(context: ServiceContext, actor: Actor): Promise<MissedCall[]> {
-  const calls = await readMissedCalls(context, actor);
-  return calls.map((call) => ({ ...call, caller: numberFor(actor, call.caller) }));
-}
-
-/**
- * Returns an entry of the actor's list, with the full number.
- * @throws PANEL_NOT_FOUND
- */
-export async function getMissedCall(
-  context: ServiceContext,
-  actor: Actor,
-  callId: string,
-): Promise<MissedCall> {
-  const found = (await readMissedCalls(context, actor)).find((one) => one.callId === callId);
-  if (found === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'missed call', id: callId });
-  return found;
-}
-
-/** @throws PANEL_NOT_FOUND */
+/** The caller has checked that the call is on the actor's list. */
 export async function dismissMissedCall(
   context: ServiceContext,
   actor: Actor,
   callId: string,
 ): Promise<void> {
-  await getMissedCall(context, actor, callId);
   await markCall(context, actor, callId, 'missedCallDismissed');
+  context.audit(actor.accountId, 'missedCallDismissed', callId, 'done', {});
 }
 
-/** Dismisses and audits those of the calls that are still on the actor's list. An emergency needs its own decision. */
-export async function dismissMissedCalls(
-  context: ServiceContext,
-  actor: Actor,
-  callIds: readonly string[],
-): Promise<void> {
-  for (const { callId, isEmergency } of await readMissedCalls(context, actor)) {
-    if (isEmergency || !callIds.includes(callId)) continue;
-    await markCall(context, actor, callId, 'missedCallDismissed');
-    context.audit(actor.accountId, 'missedCallDismissed', callId, 'done', {});
-  }
+/**
+ * Keeps the call of a callback that an agent has finished from returning as a missed call. A call has room for one such mark, so
+ * one with a message is left alone. So is a caller with a missed emergency, which the mark would hide.
+ */
+export async function dismissCallback(context: ServiceContext, actor: Actor, callId: string): Promise<void> {
+  const sql = `SELECT call_id FROM calls WHERE call_id = ?1 AND answered_wall_ms IS NULL AND NOT ${hasStep("'voicemailStarted'")}
+    AND NOT EXISTS (SELECT 1 FROM calls other WHERE other.party_hash = calls.party_hash AND other.opened_wall_ms > ?2
+      AND other.is_emergency AND other.answered_wall_ms IS NULL)`;
+  const rows = await context.store.read([sql, callId, nowOf(context.clock) - LISTED_MS]);
+  if (rows.length > 0) await dismissMissedCall(context, actor, callId);
 }

@@ -12,11 +12,25 @@ import { voicemailTicketId } from '#cluster/schema/tickets.js';
 import { ofCall } from '#cluster/store/archive/history.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
-import { numberFor, scopeParameterOf, type Actor } from '../../base/model/actor.js';
+import { scopeParameterOf, type Actor } from '../../base/model/actor.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
 import { changeTicket } from '../tickets/change-ticket.js';
 import { findTicket } from '../tickets/ticket-store.js';
-import type { VoicemailView } from './schemas.js';
+import { VOICEMAILS_MAX } from './model/limits.js';
+
+export interface Voicemail {
+  /** Also identifies the recording. */
+  readonly callId: string;
+  readonly wallMs: number;
+  readonly department: string;
+  /** Empty if withheld. */
+  readonly caller: string;
+  /** Null if no audio has been stored. */
+  readonly durationMs: number | null;
+  readonly callback: VoicemailRow['callback_state'];
+  /** An account ID. */
+  readonly handledBy: string | undefined;
+}
 
 type VoicemailRow = ResultRow<typeof SELECT>;
 
@@ -26,7 +40,7 @@ const DEPARTMENT = "json_extract(message.detail, '$.department')";
 const SELECT = `SELECT message.call_id, message.wall_ms, ${DEPARTMENT} AS department /* string */, calls.caller,
     (SELECT SUM(duration_ms) FROM recording_parts WHERE call_id = message.call_id) AS duration_ms /* number | null */,
     entry.entry_id AS callback_id, IFNULL(entry.state, 'none') AS callback_state /* 'none' | 'waiting' | 'calling' | 'done' | 'givenUp' */,
-    json_extract(handled.detail, '$.account') AS handled_by /* string | null */, IFNULL(handled.wall_ms, 0) AS handled_wall_ms /* number */
+    json_extract(handled.detail, '$.account') AS handled_by /* string | null */
   FROM call_steps message JOIN calls ON calls.call_id = message.call_id
   LEFT JOIN call_steps handled ON handled.call_id = message.call_id AND handled.kind = 'voicemailHandled'
   LEFT JOIN queue_entries entry ON entry.entry_id = (SELECT entry_id FROM queue_entries WHERE call_id = message.call_id AND +state <> 'leftOut'
@@ -35,28 +49,27 @@ const SELECT = `SELECT message.call_id, message.wall_ms, ${DEPARTMENT} AS depart
 
 const LISTS = {
   // The plus sign stops SQLite from walking the time index of all messages.
-  open: 'message.call_id IN open_voicemails ORDER BY +message.wall_ms LIMIT 500',
+  open: `message.call_id IN open_voicemails ORDER BY +message.wall_ms LIMIT ${String(VOICEMAILS_MAX)}`,
   handled: 'handled.call_id IS NOT NULL ORDER BY message.wall_ms DESC LIMIT 100',
 } as const;
 
 const ONE = `${SELECT} AND message.call_id = ?2`;
 
-/** Reads the local replica, so it needs no leader. */
+/** A call in which several messages were left is listed once, because they are played and handled together. */
 export async function listVoicemails(
-  { store, dataKey, accounts }: ServiceContext,
+  { store, dataKey }: DataContext,
   actor: Actor,
   list: keyof typeof LISTS,
-): Promise<VoicemailView[]> {
-  const rows = await store.readReplica([`${SELECT} AND ${LISTS[list]}`, scopeParameterOf(actor)]);
-  return rows.map((row) => ({
+): Promise<Voicemail[]> {
+  const rows = await store.readLatest([`${SELECT} AND ${LISTS[list]}`, scopeParameterOf(actor)]);
+  return [...new Map(rows.map((row) => [row.call_id, row])).values()].map((row) => ({
     callId: row.call_id,
     wallMs: row.wall_ms,
     department: row.department,
-    caller: numberFor(actor, decryptForDisplay(dataKey, 'calls.caller', row.caller)),
+    caller: decryptForDisplay(dataKey, 'calls.caller', row.caller),
     durationMs: row.duration_ms,
     callback: row.callback_state,
-    handled:
-      row.handled_by === null ? null : { by: accounts.nameOf(row.handled_by), wallMs: row.handled_wall_ms },
+    handledBy: row.handled_by ?? undefined,
   }));
 }
 

@@ -2,6 +2,7 @@ import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
 import { CAMPAIGN_APPROVALS } from './model/approvals.js';
 import { broadcastNameOf, isDraftBroadcast, routes, startApprovedBroadcast } from './routes.js';
+import { callListTasks } from './task-source.js';
 
 const NEEDS = [
   'clock',
@@ -20,9 +21,9 @@ export type Parts = PartsOf<typeof NEEDS>;
 export const campaigns = defineFeature(NEEDS, {
   routes,
   messages,
-  hooks: () => ({
+  hooks: (parts) => ({
+    taskSources: { callList: callListTasks(parts) },
     inUse: {
-      campaigns: 'SELECT 1 FROM campaigns',
       reminders: "SELECT 1 FROM campaigns WHERE kind NOT IN ('broadcast', 'clinic')",
       broadcasts: "SELECT 1 FROM campaigns WHERE kind = 'broadcast'",
       outcomes: 'SELECT 1 FROM attendance_days',

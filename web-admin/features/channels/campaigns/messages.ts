@@ -9,7 +9,7 @@ export const messages = {
   },
   'nav.reminders': { en: 'Reminders', zh: '就诊提醒' },
   'nav.broadcasts': { en: 'Broadcasts', zh: '区域通知' },
-  'nav.callLists': { en: 'Call lists', zh: '外呼任务' },
+  'nav.callLists': { en: 'Call list', zh: '外呼任务' },
   'campaignHelp.reminders': {
     en: 'Remind patients of appointments and follow up on visits, by SMS, automated call or agent.',
     zh: '通过短信、自动外呼或坐席外呼，提醒患者就诊并进行诊后随访。',
@@ -273,22 +273,6 @@ export const messages = {
   'contactLimit.perDay': { en: 'Contacts in 24 hours', zh: '24 小时内最多联系次数' },
   'contactLimit.perWeek': { en: 'Contacts in 7 days', zh: '7 天内最多联系次数' },
   'contactLimit.saved': { en: 'The contact limit has been saved.', zh: '联系频次已保存。' },
-  'callList.help': {
-    en: 'Take a patient, call from your desk phone, and record the result. The patient is reserved for you for 30 minutes.',
-    zh: '领取一位患者，用话机呼叫并记录结果。领取后为您保留 30 分钟。',
-  },
-  'callList.none': {
-    en: 'Your departments have no running call list.',
-    zh: '您所在的科室没有进行中的外呼任务。',
-  },
-  'callList.noneDue': { en: 'No patient is due at the moment.', zh: '目前没有待呼叫的患者。' },
-  'callList.due': { en: 'Due now', zh: '待呼叫' },
-  'callList.next': { en: 'Take the next patient', zh: '领取下一位' },
-  'callList.call': { en: 'Call', zh: '呼叫' },
-  'callList.attempt': { en: 'Attempt {count}', zh: '第 {count} 次呼叫' },
-  'callList.barred': { en: 'Do not call. {reason}.', zh: '请勿呼叫：{reason}。' },
-  'callList.close': { en: 'Close the task', zh: '关闭任务' },
-  'callList.return': { en: 'Return to the list', zh: '退回名单' },
   'callListSure.declined': {
     en: 'Record that the patient cancels? The HIS is told only if your call to the patient was answered; otherwise a supervisor checks it.',
     zh: '确定记录为患者取消预约？只有您拨打患者的电话已接通时才会写入 HIS，否则交由主管核实。',
@@ -334,10 +318,6 @@ export const messages = {
   'campaign.unattended': {
     en: 'Running campaigns whose clinics no department has been given',
     zh: '门诊科室尚未分配给负责科室的进行中任务',
-  },
-  'callList.agentsWord': {
-    en: 'No call to this patient was answered. Your result has gone to a supervisor in a ticket. The appointment and the do-not-contact list are unchanged.',
-    zh: '未接通该患者的电话。您记录的结果已生成工单交坐席主管核实，预约和免打扰名单均未更改。',
   },
   'approvalAction.campaign': { en: 'Contact patients: {subject}', zh: '联系患者：{subject}' },
   'campaign.noDepartment': { en: 'Check its department and clinics', zh: '请核对负责科室及其门诊科室' },

@@ -1,7 +1,7 @@
-/** Routes for reminders, broadcasts and the agents' call lists. The business process does the work. */
+/** Routes for reminders and broadcasts. The business process does the work. */
 import Type from 'typebox';
 import { seesFullNumbers, type Actor } from '#appliance/business/base/model/actor.js';
-import { AGENT_ROLES, callerScopeOf, OUTCOME_READERS } from '#appliance/business/base/model/roles.js';
+import { OUTCOME_READERS } from '#appliance/business/base/model/roles.js';
 import {
   editedSettings,
   flag,
@@ -30,18 +30,14 @@ import { OBSTACLES } from '#appliance/business/channels/campaigns/model/obstacle
 import { campaignHints } from '#appliance/business/channels/campaigns/model/hints.js';
 import { readContactLimit, saveContactLimit } from '#appliance/business/channels/contact-limit/index.js';
 import { ContactLimit } from '#appliance/business/channels/contact-limit/schemas.js';
-import { findSupervisor } from '#appliance/business/patients/access/index.js';
-import { maskNumber } from '#cluster/base/masks.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { revisionOf } from '#cluster/base/sha256.js';
 import { fillHint } from '#cluster/base/text-table.js';
-import type { CallTask, CampaignSettings } from '#cluster/contracts/campaigns.js';
+import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import {
-  AGENT_RESULTS,
   CAMPAIGN_CHANNELS,
   CAMPAIGN_KINDS,
   CAMPAIGN_STATES,
-  CONTACT_BARS,
   SESSION_PARTS,
   WITHHOLDING_REASONS,
   RECIPIENT_RESULTS,
@@ -51,10 +47,9 @@ import { configHints } from '#cluster/schema/hints.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { panelErrors } from '#web-admin/errors.js';
-import { Done, IdParams } from '#web-admin/http/endpoint.js';
+import { IdParams } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { importEndpoint, ImportRequest } from '#web-admin/http/run-import.js';
-import { dialPatient, findCallProof } from '../../patients/screen-pop/call-access.js';
 import type { Parts } from './feature.js';
 import { importRecipients, readRecipients } from './import.js';
 import { hints } from './messages.js';
@@ -189,19 +184,6 @@ const Recipient = Type.Object({
   changedWallMs: Type.Number(),
 });
 
-const Task = nullable(
-  Type.Object({
-    id: Type.String(),
-    campaignName: Type.String(),
-    number: Type.String({ description: 'Masked.' }),
-    name: Type.String(),
-    script: Type.String(),
-    asksAnswer: Type.Boolean(),
-    attempts: Type.Integer(),
-    bar: nullable(Type.Enum(CONTACT_BARS, { description: 'Why the patient must no longer be called.' })),
-  }),
-);
-
 /** @throws PANEL_NOT_ALLOWED */
 function checkManager(account: Actor, kind: string): void {
   const roles = managersOf(kind);
@@ -238,15 +220,6 @@ function approvalFor({ identity, context }: Parts, account: Session['account']):
 
 function detailOf({ roles }: Actor) {
   return seesFullNumbers(roles) ? { fullNumbers: 'true' } : {};
-}
-
-function agentOf({ account }: Session) {
-  const scope = callerScopeOf(account);
-  return { agent: account.name, ...(scope.kind === 'departments' && { departments: [...scope.ids] }) };
-}
-
-function shown(task: CallTask | null): CallTask | null {
-  return task && { ...task, number: maskNumber(task.number) };
 }
 
 const route = routeWith<Parts>();
@@ -434,89 +407,6 @@ export const routes = {
         perWeek: String(settings.perWeek),
       });
       return { version: saved };
-    },
-  }),
-  'GET /api/call-lists': route({
-    summary: "List the running call lists of the user's departments, and the patient whom the user has taken",
-    access: AGENT_ROLES,
-    response: frozen(
-      Type.Object({
-        lists: Type.Array(
-          Type.Object({
-            id: Type.String(),
-            name: Type.String(),
-            due: Type.Integer(),
-            isQuiet: Type.Boolean(),
-          }),
-        ),
-        task: Task,
-      }),
-    ),
-    async handle({ commands, session }) {
-      const { lists, task } = await commands.ask('business', 'callLists', agentOf(session));
-      return { lists, task: shown(task) };
-    },
-  }),
-  'POST /api/call-lists/:id/next': route({
-    summary: 'Reserve the next patient of a call list for 30 minutes',
-    access: AGENT_ROLES,
-    params: IdParams,
-    response: Type.Object({ task: Task }),
-    async handle({ commands, session, params: { id }, audit }) {
-      const { task } = await commands.ask('business', 'takeCallTask', { id, ...agentOf(session) });
-      if (task !== null) audit('callTaskTaken', task.id, { name: task.campaignName });
-      return { task: shown(task) };
-    },
-  }),
-  'POST /api/call-tasks/:id/call': route({
-    summary: "Call the reserved patient from the user's desk phone",
-    access: AGENT_ROLES,
-    priority: 'interactive',
-    params: IdParams,
-    response: Type.Object({ outcome: Type.String() }),
-    async handle({ parts, commands, session, params: { id } }) {
-      const { number, isOwnList } = await commands.ask('business', 'dialCallTask', {
-        id,
-        ...agentOf(session),
-      });
-      return dialPatient(parts, session, number, isOwnList ? 'agent' : 'list');
-    },
-  }),
-  'POST /api/call-tasks/:id/result': route({
-    summary: 'Record the result of the call; without one, the patient returns to the list',
-    access: AGENT_ROLES,
-    priority: 'interactive',
-    params: IdParams,
-    body: Type.Object(
-      { result: Type.Optional(Type.Enum(AGENT_RESULTS, { description: requestHints.result.en })) },
-      strict,
-    ),
-    response: Type.Object({
-      ...Done.properties,
-      isAgentsWord: Type.Boolean({
-        description:
-          'No call to the patient was answered, so the result has gone to a supervisor, and not to the HIS.',
-      }),
-    }),
-    async handle({ parts, commands, context, account, session, params: { id }, body, audit }) {
-      const agent = agentOf(session);
-      const task =
-        body.result === undefined ? null : (await commands.ask('business', 'callLists', agent)).task;
-      const callId = task?.id === id ? await findCallProof(parts, account, task.number) : undefined;
-      const supervisor = findSupervisor(context, account, task?.departmentId);
-      const { isAgentsWord } = await commands.ask('business', 'finishCallTask', {
-        id,
-        ...agent,
-        ...body,
-        ...(callId && { callId }),
-        ...(supervisor && { supervisor }),
-      });
-      if (body.result !== undefined)
-        audit('callTaskFinished', id, {
-          campaignResult: body.result,
-          ...(isAgentsWord && { accessProof: 'agentsWord' }),
-        });
-      return { done: true, isAgentsWord };
     },
   }),
 };

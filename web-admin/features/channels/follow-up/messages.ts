@@ -7,7 +7,7 @@ export const messages = {
     zh: '在出院或就诊后按计划随访患者。',
   },
   'nav.followUp': { en: 'Follow-up', zh: '随访' },
-  'nav.followUpCalls': { en: 'Follow-up calls', zh: '随访电话' },
+  'nav.followUpCalls': { en: 'Follow-up call', zh: '随访电话' },
 
   'followUp.plans': { en: 'Plans', zh: '随访方案' },
   'followUp.patients': { en: 'Patients', zh: '随访患者' },
@@ -108,16 +108,6 @@ export const messages = {
   'followUp.fromHour': { en: 'Contact from (hour)', zh: '联系开始时间（时）' },
   'followUp.toHour': { en: 'Contact until (hour)', zh: '联系结束时间（时）' },
   'followUp.saved': { en: 'The follow-up settings are saved', zh: '随访设置已保存' },
-  'followUp.callsHelp': {
-    en: 'Only patients who need a call are listed here. The questionnaire appears once you have verified who is speaking.',
-    zh: '这里只列出需要人工电话随访的患者。核实身份后才会显示问卷。',
-  },
-  'followUp.due': { en: 'Patients waiting for a follow-up call', zh: '等待随访电话的患者' },
-  'followUp.take': { en: 'Take the next patient', zh: '领取下一位患者' },
-  'followUp.noneDue': { en: 'No patient can be called now.', zh: '目前没有可以联系的患者。' },
-  'followUp.quiet': { en: 'It is outside the contact hours.', zh: '现在不在联系时段内。' },
-  'followUp.call': { en: 'Call', zh: '呼叫' },
-  'followUp.attempt': { en: 'Attempt {count}', zh: '第 {count} 次' },
   'followUp.proof': {
     en: 'Date of birth (8 digits), or the last 6 characters of the ID number',
     zh: '出生日期（8 位）或身份证号后 6 位',
@@ -224,10 +214,7 @@ export const messages = {
   },
   'followUpStep.closed': { en: 'This follow-up is over. Do not call.', zh: '该随访已结束，请勿再呼叫。' },
 
-  'followUpResult.noAnswer': { en: 'No answer', zh: '无人接听' },
-  'followUpResult.wrongNumber': { en: 'Wrong number', zh: '号码有误' },
   'followUpResult.declined': { en: 'Patient declines', zh: '患者拒访' },
-  'followUpResult.release': { en: 'Return to the list', zh: '放回列表' },
 
   'audit.followUpPlanSaved': { en: 'Saved the draft of a follow-up plan', zh: '保存随访方案草稿' },
   'audit.followUpPlanApproved': { en: 'Approved a follow-up plan', zh: '审核随访方案' },

@@ -1,6 +1,6 @@
-/** Routes for follow-up plans, their patients and the agents' calls. */
+/** Routes for follow-up plans, their patients and the questionnaire of an agent's call. */
 import Type from 'typebox';
-import { AGENT_ROLES, callerScopeOf, OUTCOME_READERS } from '#appliance/business/base/model/roles.js';
+import { AGENT_ROLES, OUTCOME_READERS } from '#appliance/business/base/model/roles.js';
 import {
   editedSettings,
   flag,
@@ -39,16 +39,14 @@ import {
   PlanRevision,
   PlanView,
 } from '#appliance/business/channels/follow-up/schemas.js';
-import { maskNumber } from '#cluster/base/masks.js';
+import { agentOf } from '#appliance/business/patients/tasks/index.js';
 import { requestHints } from '#cluster/base/request-hints.js';
-import { FOLLOW_UP_RESULTS, FOLLOW_UP_STEPS } from '#cluster/contracts/follow-up.js';
+import { FOLLOW_UP_STEPS } from '#cluster/contracts/follow-up.js';
 import { configHints } from '#cluster/schema/hints.js';
 import { assertSecondPerson } from '#web-admin/auth/approvals.js';
-import type { Session } from '#web-admin/auth/identity.js';
 import { withWordingApproval } from '#web-admin/http/approve-wording.js';
 import { Done, IdParams } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
-import { dialPatient, findCallProof } from '../../patients/screen-pop/call-access.js';
 import { followUpErrors } from './errors.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
@@ -65,19 +63,11 @@ const PlanParams = Type.Object({
 
 const Task = Type.Object({
   id: Type.String(),
-  name: Type.String(),
-  number: Type.String({ description: 'Masked.' }),
-  attempts: Type.Integer(),
   hasTwin: Type.Boolean({ description: 'Another patient with this number has the same date of birth.' }),
   step: Type.Enum(FOLLOW_UP_STEPS),
   planName: Type.Optional(Type.String({ description: 'Only after the verification.' })),
   question: Type.Optional(Type.Object({ id: Type.String(), texts, options: Type.Array(texts) })),
 });
-
-function agentOf({ account }: Session) {
-  const scope = callerScopeOf(account);
-  return { agent: account.accountId, ...(scope.kind === 'departments' && { departments: [...scope.ids] }) };
-}
 
 const route = routeWith<Parts>();
 
@@ -189,33 +179,14 @@ export const routes = {
     handle: ({ context, query }) => readOutcomes(context, [query.from, query.to]),
   }),
   'GET /api/follow-up/calls': route({
-    summary: 'Count the patients who wait for a call, and get the one whom the user has taken',
+    summary: 'Get the step of the questionnaire of the patient whom the user has taken from the task list',
     access: AGENT_ROLES,
-    response: frozen(Type.Object({ due: Type.Integer(), isQuiet: Type.Boolean(), task: nullable(Task) })),
-    async handle({ context, session }) {
-      const { task, ...list } = await context.business('followUpCalls', agentOf(session));
-      return { ...list, task: task && { ...task, number: maskNumber(task.number) } };
-    },
-  }),
-  'POST /api/follow-up/calls/next': route({
-    summary: 'Reserve the next patient for 30 minutes; audited',
-    access: AGENT_ROLES,
-    response: Type.Object({ id: nullable(Type.String()) }),
-    async handle({ context, session, audit }) {
-      const { id } = await context.business('takeFollowUpCall', agentOf(session));
-      if (id !== null) audit('followUpCallTaken', id);
-      return { id };
-    },
-  }),
-  'POST /api/follow-up/calls/:id/dial': route({
-    summary: "Call the reserved patient from the user's desk phone",
-    access: AGENT_ROLES,
-    priority: 'interactive',
-    params: IdParams,
-    response: Type.Object({ outcome: Type.String() }),
-    async handle({ parts, context, session, params: { id } }) {
-      const { number } = await context.business('dialFollowUpCall', { id, ...agentOf(session) });
-      return dialPatient(parts, session, number, 'list');
+    response: frozen(Type.Object({ task: nullable(Task) })),
+    async handle({ context, account }) {
+      const { task } = await context.business('followUpCalls', agentOf(account));
+      if (task === null) return { task };
+      const { name, number, department, attempts, ...step } = task;
+      return { task: step };
     },
   }),
   'POST /api/follow-up/calls/:id/verify': route({
@@ -233,10 +204,10 @@ export const routes = {
       strict,
     ),
     response: Type.Object({ isVerified: Type.Boolean() }),
-    async handle({ context, session, params: { id }, body, audit }) {
+    async handle({ context, account, params: { id }, body, audit }) {
       const { isVerified, patientRef } = await context.business('verifyFollowUpCall', {
         id,
-        ...agentOf(session),
+        ...agentOf(account),
         ...body,
       });
       const outcome = isVerified ? 'done' : 'refused';
@@ -257,35 +228,8 @@ export const routes = {
       strict,
     ),
     response: Done,
-    handle: ({ context, session, params: { id }, body }) =>
-      context.business('answerFollowUpCall', { id, ...agentOf(session), ...body }),
-  }),
-  'POST /api/follow-up/calls/:id/finish': route({
-    summary: 'Give the patient back with the result of the call; audited',
-    access: AGENT_ROLES,
-    priority: 'interactive',
-    params: IdParams,
-    body: Type.Object(
-      { result: Type.Enum(FOLLOW_UP_RESULTS, { description: requestHints.result.en }) },
-      strict,
-    ),
-    async handle({ parts, context, account, session, params: { id }, body, audit }) {
-      const { task } = await context.business('followUpCalls', agentOf(session));
-      const isUnproven =
-        (body.result === 'declined' || (body.result === 'wrongNumber' && task?.step === 'identify')) &&
-        task?.id === id &&
-        task.step !== 'question' &&
-        (await findCallProof(parts, account, task.number)) === undefined;
-      if (isUnproven && body.result === 'declined') {
-        audit('followUpDeclined', id, { accessProof: 'agentsWord' }, 'refused');
-        throw followUpErrors.FOLLOW_UP_NO_CALL();
-      }
-      // Only a person who answers can say that the number is wrong, so the patient is tried again.
-      const { result } = isUnproven ? ({ result: 'noAnswer' } as const) : body;
-      await context.business('finishFollowUpCall', { id, ...agentOf(session), result });
-      const action = body.result === 'declined' ? 'followUpDeclined' : 'followUpCallFinished';
-      audit(action, id);
-    },
+    handle: ({ context, account, params: { id }, body }) =>
+      context.business('answerFollowUpCall', { id, ...agentOf(account), ...body }),
   }),
 };
 

@@ -303,8 +303,8 @@ export const messages = {
     zh: '待回拨来电已达 {detail} 个，节点 {node} 暂停向来电者提供回拨',
   },
   'alarm.calls.callbacksFull.next': {
-    en: 'Callers can still wait or leave a message, and emergencies are not affected. Staff more seats, and check Voicemail and Missed calls.',
-    zh: '来电者仍可排队或留言，急救来电不受影响。请增加坐席，并查看“语音留言”和“未接来电”页。',
+    en: 'Callers can still wait or leave a message, and emergencies are not affected. Staff more seats, and check Tasks.',
+    zh: '来电者仍可排队或留言，急救来电不受影响。请增加坐席，并查看“任务”页。',
   },
   'alarm.calls.emergencyUnanswered': {
     en: 'Nobody answered an emergency call on node {node}',

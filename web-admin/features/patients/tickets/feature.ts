@@ -3,6 +3,7 @@ import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { AttachmentFiles } from './attachment-files.js';
 import { messages } from './messages.js';
 import { routes, setUp } from './routes.js';
+import { ticketTasks } from './task-source.js';
 
 const NEEDS = [
   'attachmentFolder',
@@ -26,6 +27,7 @@ export const tickets = defineFeature(NEEDS, {
   messages,
   errors: [ticketErrors],
   hooks: (parts) => ({
+    taskSources: { ticket: ticketTasks },
     backedUpFiles: () => [new AttachmentFiles(parts).forBackup()],
     peerFiles: { attachment: ({ sha256 }) => new AttachmentFiles(parts).findLocal(sha256) },
   }),

@@ -9,8 +9,8 @@ export const voicemailErrors = defineErrors({
     retryable: false,
     status: 403,
     page: {
-      en: 'This department’s standing grant does not name you, or your account has been reset since. Ask a duty manager or compliance officer to add you under Workspace → Callbacks → Voicemail.',
-      zh: '您不是该科室留言授权的调阅人，或账号在授权后被重置过。请值班主任或合规专员在“工作台 → 待回电 → 语音留言”页将您加入授权。',
+      en: 'This department’s standing grant does not name you, or your account has been reset since. Ask a duty manager or compliance officer to add you under Workspace → Tasks → Voicemail grants.',
+      zh: '您不是该科室留言授权的调阅人，或账号在授权后被重置过。请值班主任或合规专员在“工作台 → 任务 → 留言授权”中将您加入授权。',
     },
   },
   VOICEMAIL_NO_AUDIO: {

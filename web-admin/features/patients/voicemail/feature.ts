@@ -3,6 +3,7 @@ import { messages } from './messages.js';
 import { addStandingGrant } from './grant-store.js';
 import { voicemailErrors } from './errors.js';
 import { routes, setUp } from './routes.js';
+import { taskSources } from './task-sources.js';
 
 const NEEDS = [
   'archives',
@@ -29,6 +30,7 @@ export const voicemail = defineFeature(NEEDS, {
   messages,
   errors: [voicemailErrors],
   hooks: (parts) => ({
+    taskSources: taskSources(parts),
     onGrantApproved: async (grant, request) => {
       if (grant.kind === 'voicemail') await addStandingGrant(parts, grant, request);
     },

@@ -44,6 +44,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'dismissKeywordAlert',
     'undoEmergency',
     'endCallback',
+    'holdCallback',
     'closeEmergency',
     'addGuest',
     'monitorCall',

@@ -173,6 +173,24 @@ spec('callbacks', (it) => {
     assert.match(await bench.take(60_000), /^INVITE /);
   });
 
+  it('wait while an agent has their task, and ring once it is given back', async () => {
+    const bench = new Bench();
+    bench.seat();
+    bench.ask();
+    assert.ok(bench.desk.hold('n1', 60_000));
+    assert.is(await bench.take(59_999), '');
+    assert.ok(bench.desk.hold('n1', 0));
+    assert.match(await bench.take(), /^INVITE /);
+    assert.not.ok(bench.desk.hold('n1', 60_000), 'a seat is ringing');
+    assert.not.ok(bench.desk.hold('unknown', 60_000));
+  });
+
+  it('are not held for a task if they are emergencies', () => {
+    const bench = new Bench();
+    bench.desk.keep(callOf(PATIENT), { ...queuePosition, trigger: 'number' }, 'lost');
+    assert.equal([bench.desk.hold('n1', 60_000), Object.keys(bench.queue.state.entries)], [false, ['n1']]);
+  });
+
   it('are given up after three attempts', async () => {
     const bench = new Bench();
     bench.seat();

@@ -1,5 +1,4 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
-import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { CAMPAIGN_APPROVALS } from '../model/approvals.ts';
 import { CAMPAIGN_VIEWERS, BROADCAST_MANAGERS, REMINDER_MANAGERS } from '../model/roles.ts';
@@ -8,17 +7,19 @@ import { CampaignsTodo } from './todo.tsx';
 export const campaigns: UiFeature = {
   approvals: CAMPAIGN_APPROVALS,
   outcomeCharts: [{ position: 20, component: lazyPage(() => import('./no-show-outcomes.tsx')) }],
-  pages: [
-    {
-      route: 'call-lists',
-      listsPatients: true,
-      entry: 'workspace',
-      position: 24,
-      needs: 'campaigns',
+  taskKinds: {
+    callList: {
       title: 'nav.callLists',
-      component: lazyPage(() => import('./call-lists-page.tsx')),
-      roles: AGENT_ROLES,
+      results: {
+        confirmed: { label: 'campaignResult.confirmed' },
+        declined: { label: 'campaignResult.declined', question: 'callListSure.declined' },
+        reached: { label: 'campaignResult.reached' },
+        busy: { label: 'campaignResult.busy' },
+        doNotContact: { label: 'campaignResult.doNotContact', question: 'callListSure.doNotContact' },
+      },
     },
+  },
+  pages: [
     {
       route: 'reminders',
       entry: 'outreach',

@@ -6,15 +6,6 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { QueryTodo, TODO_REFRESH_MS } from '#web-admin/ui/todo.tsx';
 
-export function CallsTodo(): ReactNode {
-  const t = useTexts();
-  const query = useApi('GET /api/follow-up/calls', {
-    refetchInterval: TODO_REFRESH_MS,
-    select: ({ due, isQuiet }) => (isQuiet ? 0 : due),
-  });
-  return <QueryTodo path="follow-up-calls" text={t('followUp.due')} query={query} />;
-}
-
 export function PlansTodo(): ReactNode {
   const t = useTexts();
   const [mayApprove, mayMap] = [useHasRole(...PLAN_APPROVERS), useHasRole(...CLINIC_MAPPERS)];

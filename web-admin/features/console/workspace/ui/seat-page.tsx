@@ -23,6 +23,7 @@ import { FilledDisposition } from '../../../patients/desk/ui/filled-disposition.
 import { SuggestedNote } from '../../../patients/models/ui/suggested-note.tsx';
 import { NotesPanel } from '../../../patients/screen-pop/ui/notes-panel.tsx';
 import { ScreenPop } from './screen-pop.tsx';
+import { TasksPanel } from '../../../patients/tasks/ui/tasks-panel.tsx';
 import { ContactTickets } from '../../../patients/tickets/ui/contact-tickets.tsx';
 import { CallTools } from '../../../telephony/agents/ui/call-tools.tsx';
 import { takeNewLogin } from '#web-admin/ui/own-phone.ts';
@@ -98,6 +99,7 @@ function Workspace(): ReactNode {
           </div>
           {shown === undefined ? (
             <div className="workspace-column workspace-task">
+              <TasksPanel />
               <TranscriptPanel />
 
               <NotesPanel Suggestion={SuggestedNote} />

@@ -6,6 +6,7 @@ import { TicketTodos } from './todo.tsx';
 import { ticketFinder } from './finder.ts';
 
 export const tickets: UiFeature = {
+  taskKinds: { ticket: { title: 'tickets.one', Actions: lazyPage(() => import('./task-actions.tsx')) } },
   contactParts: [
     {
       title: 'nav.tickets',

@@ -1,26 +1,16 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { VOICEMAIL_VIEWERS } from '../model/roles.ts';
+
+const load = () => import('./task-actions.tsx');
 
 export const voicemail: UiFeature = {
-  pages: [
-    {
-      route: 'voicemail',
-      listsPatients: true,
-      entry: 'workspace',
-      position: 20,
+  taskKinds: {
+    voicemail: {
       title: 'nav.voicemail',
-      component: lazyPage(() => import('./voicemail-page.tsx')),
-      roles: VOICEMAIL_VIEWERS,
+      Actions: lazyPage(async () => ({ default: (await load()).MessageActions })),
+      Tool: lazyPage(async () => ({ default: (await load()).GrantsButton })),
     },
-    {
-      route: 'missed-calls',
-      listsPatients: true,
-      entry: 'workspace',
-      position: 22,
-      title: 'nav.missedCalls',
-      component: lazyPage(() => import('./missed-calls-page.tsx')),
-      roles: VOICEMAIL_VIEWERS,
-    },
-  ],
+    callback: { title: 'voicemail.callback' },
+    missedCall: { title: 'nav.missedCalls' },
+  },
 };

@@ -1,43 +1,43 @@
-import { dismissMissedCalls } from '#appliance/business/patients/voicemail/missed-calls.js';
+import { dismissCallback } from '#appliance/business/patients/voicemail/missed-calls.js';
 import type { Row } from '#cluster/store/store-port.js';
-import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { openTableContext } from '#test/support/business/table-context.js';
 import { cases } from '#test/support/cases.js';
 import { putRows, readLines } from '#test/support/store/test-tables.js';
 
 cases(
-  'dismissing the missed call "chosen" among others',
-  async (calls: readonly Row[], t) => {
-    const tables = await openTableContext(t, ['calls', 'call_steps', 'queue_entries']);
-    const { store, dataKey, clock } = tables;
-    const missed = {
-      call_id: 'chosen',
-      direction: 'inbound',
-      department: 'eye',
-      end_reason: 'abandoned',
-      party_hash: 'one',
-      caller: dataKey.encrypt('calls.caller', '13800138000'),
-      opened_wall_ms: clock.wallMs() - 2000,
-    };
-    await putRows(store.port, 'calls', ...calls.map((call) => ({ ...missed, ...call })));
-    const context = { ...tables, directory: () => exampleRouting, audit: () => true };
-    const actor = { accountId: 'li', roles: ['agent'], departments: ['eye'] };
-    await dismissMissedCalls(context as never, actor as never, ['chosen']);
-    return readLines(store.port, 'SELECT call_id FROM call_steps');
+  'finishing the callback of the call "asked"',
+  async ({ calls, steps = [] }: { calls: readonly Row[]; steps?: readonly Row[] }, t) => {
+    const tables = await openTableContext(t, ['calls', 'call_steps']);
+    const { store, clock } = tables;
+    const asked = { call_id: 'asked', party_hash: 'one', opened_wall_ms: clock.wallMs() - 2000 };
+    await putRows(store.port, 'calls', ...calls.map((call) => ({ ...asked, ...call })));
+    if (steps.length > 0) await putRows(store.port, 'call_steps', ...steps);
+    await dismissCallback({ ...tables, audit: () => true } as never, { accountId: 'li' } as never, 'asked');
+    return readLines(store.port, "SELECT call_id FROM call_steps WHERE kind = 'missedCallDismissed'");
   },
   [
-    ['removes only that one', [{}, { call_id: 'other', party_hash: 'two' }], ['chosen']],
-    ['spares an emergency', [{ is_emergency: 1 }], []],
+    ['keeps it from returning as a missed call', { calls: [{}, { call_id: 'other' }] }, ['asked']],
+    ['leaves an answered call alone', { calls: [{ answered_wall_ms: 1 }] }, []],
     [
-      'spares a caller whose earlier call was one',
-      [{}, { call_id: 'earlier', is_emergency: 1, opened_wall_ms: 1_699_999_990_000 }],
+      'leaves the mark of a call with a message free',
+      { calls: [{}], steps: [{ call_id: 'asked', node: 'a', kind: 'voicemailStarted' }] },
       [],
     ],
+    ['hides no missed emergency of the caller', { calls: [{}, { call_id: 'other', is_emergency: 1 }] }, []],
     [
-      'spares a caller who has called again',
-      [{}, { call_id: 'later', opened_wall_ms: 1_700_000_000_000 }],
-      [],
+      "ignores another caller's",
+      { calls: [{}, { call_id: 'other', is_emergency: 1, party_hash: 'two' }] },
+      ['asked'],
     ],
-    ["spares another department's", [{ department: 'icu' }], []],
+    [
+      'ignores an answered one',
+      { calls: [{}, { call_id: 'other', is_emergency: 1, answered_wall_ms: 1 }] },
+      ['asked'],
+    ],
+    [
+      'ignores one that is no longer listed',
+      { calls: [{}, { call_id: 'other', is_emergency: 1, opened_wall_ms: 1 }] },
+      ['asked'],
+    ],
   ],
 );

@@ -1,26 +1,22 @@
-/** The page on which a nurse or an agent takes a patient through a questionnaire on the phone. */
-import { App, Button, Card, Divider, Flex, Form, Row, Statistic } from 'antd';
+/** Takes the patient of an agent's task through the questionnaire. */
+import { Button, Form, Row } from 'antd';
 import type { ReactNode } from 'react';
 import { TEXT_LENGTH_MAX, textIn } from '#appliance/business/channels/follow-up/model/questionnaire.ts';
-import type { FOLLOW_UP_RESULTS, FollowUpTask } from '#cluster/contracts/follow-up.ts';
+import type { FollowUpTask } from '#cluster/contracts/follow-up.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { ConfirmButton, SubmitButton } from '#web-admin/ui/buttons.tsx';
+import { SubmitButton } from '#web-admin/ui/buttons.tsx';
 import { RadioField, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { Page } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { CallButton } from '../../../patients/tickets/ui/call-button.tsx';
 import { useSeatCommand } from '../../../telephony/agents/ui/use-seat-command.ts';
 
 interface TaskProps {
-  readonly task: FollowUpTask;
+  readonly task: Omit<FollowUpTask, 'name' | 'number' | 'department' | 'attempts'>;
   readonly reload: () => Promise<unknown>;
 }
 
-const REFRESH_MS = 15_000;
 const TONES = { locked: 'warning', done: 'success', worrying: 'warning', closed: 'info' } as const;
 
 function IdentityForm({ task: { id, hasTwin }, reload }: TaskProps): ReactNode {
@@ -106,87 +102,12 @@ function CurrentStep({ task, reload }: TaskProps): ReactNode {
   return question && <QuestionForm key={question.id} task={task} question={question} reload={reload} />;
 }
 
-function TaskCard({ task, reload }: TaskProps): ReactNode {
-  const { t, phone } = useTranslator();
-  const { isBusy, notice, send } = useSubmission();
-  const { id, name, number, attempts, step } = task;
-  const isOpen = step === 'identify' || step === 'question';
-  const finish = (result: (typeof FOLLOW_UP_RESULTS)[number]) => (): void =>
-    send(() =>
-      callApi('POST /api/follow-up/calls/:id/finish', { params: { id }, body: { result } }).then(reload),
-    );
-  const dial = () =>
-    callApi('POST /api/follow-up/calls/:id/dial', { params: { id } }).finally(() => void reload());
-  const actions = (
-    <Flex wrap gap={8}>
-      {(['noAnswer', 'wrongNumber', 'release'] as const).map((result) => (
-        <Button key={result} disabled={isBusy} onClick={finish(result)}>
-          {t(`followUpResult.${result}`)}
-        </Button>
-      ))}
-      <ConfirmButton
-        disabled={isBusy}
-        label={t('followUpResult.declined')}
-        question={t('followUp.declineSure')}
-        onConfirm={finish('declined')}
-      />
-    </Flex>
-  );
+export default function Questionnaire({ reload }: Pick<TaskProps, 'reload'>): ReactNode {
+  // With this key, the step is read again whenever the task is.
+  const query = useApi('GET /api/follow-up/calls', { queryKey: ['tasks', 'questionnaire'] });
   return (
-    <Card size="small">
-      <Flex wrap gap={16} align="center" className="gap-below">
-        <b>{name}</b>
-        {phone(number)}
-        {isOpen && <CallButton label={t('followUp.call')} dial={dial} />}
-        <span className="hint">{t('followUp.attempt', { count: attempts + 1 })}</span>
-      </Flex>
-      <CurrentStep task={task} reload={reload} />
-      <Divider />
-      {notice}
-      {isOpen ? (
-        actions
-      ) : (
-        <Button disabled={isBusy} onClick={finish(step === 'locked' ? 'wrongNumber' : 'release')}>
-          {t('common.close')}
-        </Button>
-      )}
-    </Card>
-  );
-}
-
-export default function CallsPage(): ReactNode {
-  const t = useTexts();
-  const { message } = App.useApp();
-  const query = useApi('GET /api/follow-up/calls', { refetchInterval: REFRESH_MS });
-  const { isBusy, notice, send } = useSubmission({ reload: query.refetch });
-  const take = (): void =>
-    send(
-      () => callApi('POST /api/follow-up/calls/next'),
-      ({ id }) => {
-        if (id === null) void message.info(t('followUp.noneDue'));
-      },
-    );
-  return (
-    <Page title={t('nav.followUpCalls')} help={t('followUp.callsHelp')}>
-      {notice}
-      <QueryResult query={query}>
-        {({ due, isQuiet, task }) => (
-          <>
-            {isQuiet && <Notice type="info" title={t('followUp.quiet')} />}
-            <Flex gap={32} align="center" className="gap-below">
-              <Statistic title={t('followUp.due')} value={due} />
-              <Button
-                type="primary"
-                disabled={isBusy || isQuiet || due === 0 || task !== null}
-                onClick={take}
-              >
-                {t('followUp.take')}
-              </Button>
-            </Flex>
-            {task && <TaskCard key={task.id} task={task} reload={query.refetch} />}
-          </>
-        )}
-      </QueryResult>
-    </Page>
+    <QueryResult query={query}>
+      {({ task }) => task && <CurrentStep task={task} reload={reload} />}
+    </QueryResult>
   );
 }

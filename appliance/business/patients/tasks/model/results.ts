@@ -1,0 +1,35 @@
+/** The results that an agent can record for a task, and which of them need an answered call. Pure. */
+
+export const TASK_RESULTS = [
+  'handled',
+  'confirmed',
+  'declined',
+  'reached',
+  'noAnswer',
+  'busy',
+  'wrongNumber',
+  'doNotContact',
+  'release',
+] as const;
+export type TaskResult = (typeof TASK_RESULTS)[number];
+
+/** These report what someone has said on the phone, and they end the attempts. */
+const SPOKEN_RESULTS: readonly TaskResult[] = [
+  'confirmed',
+  'declined',
+  'reached',
+  'wrongNumber',
+  'doNotContact',
+];
+
+/** The subject of the ticket that asks a supervisor to check an agent's word. */
+export const CHECK_SUBJECT =
+  '未接通的外呼结果，请坐席主管核实 A result without an answered call: supervisor to check';
+
+/**
+ * Whether a result rests only on the agent's word. In every call list, such a result ends the agents' attempts and goes to a
+ * supervisor in a ticket. It changes nothing else: not the HIS, the do-not-contact list or a follow-up plan.
+ */
+export function isAgentsWord(result: TaskResult | undefined, hasSpoken: boolean): boolean {
+  return !hasSpoken && SPOKEN_RESULTS.some((one) => one === result);
+}

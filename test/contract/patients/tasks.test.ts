@@ -1,0 +1,295 @@
+/** The task list, through two panels on one store. The call lists are in the tests of their features. */
+import type { TaskList, TaskView } from '#appliance/business/patients/tasks/schemas.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { MINUTE_MS } from '#cluster/base/durations.js';
+import type { Statement, StorePort } from '#cluster/store/store-port.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import { callOf, prepareScreenPop } from '#test/support/panel/screen-pop-site.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { openTestStore } from '#test/support/store/test-store.js';
+import { callbackOf, planMessage, planMissedCall, planTicket } from '#test/support/tickets/plan-calls.js';
+import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
+
+const NOW = Date.parse('2027-01-04T10:00:00+08:00');
+const WANG = { callId: 'wang', number: '+8613800138000', wallMs: NOW - 60 * MINUTE_MS };
+const LI = { callId: 'li', number: '+8613900139000', wallMs: NOW - 50 * MINUTE_MS };
+const WANG_KEYS = ['voicemail.wang', 'ticket.voicemail-wang', 'callback.entry-wang'];
+
+const list = async (user: User, query = ''): Promise<string[]> =>
+  (await user<TaskList>('GET', `tasks${query}`)).tasks.map(
+    ({ parts, state }) => `${parts.map(({ key }) => key).join()} ${state}`,
+  );
+const take = async (user: User, body: object = {}): Promise<string | undefined> => {
+  const { task, error } = await user<{ task: TaskView | null }>('POST', 'tasks/take', body);
+  return error?.code ?? task?.id;
+};
+const finish = async (user: User, id: string, result: string, seen?: readonly string[]) =>
+  (await user('POST', `tasks/${id}/result`, { result, seen })).error?.code ?? 'ok';
+
+spec('the task list', { deadlineMs: 60_000 }, (it, before) => {
+  let store: StorePort;
+  const execute = (...statements: readonly Statement[]) => store.execute(statements, 10_000);
+  const read = async (sql: string): Promise<string[]> =>
+    (await store.query([sql], 'weak', 10_000)).map((row) => Object.values(row).join(' '));
+
+  async function openNode(t: TestContext) {
+    const panel = await openTicketPanel(t, store, { clock: new FakeClock({ wallMs: NOW }) });
+    const directory = panel.answers.get('directory') as object;
+    const { show } = await prepareScreenPop(panel);
+    const { agents } = panel.answers.get('directory') as { agents: object };
+    const answers = {
+      directory: { ...directory, agents },
+      holdCallback: { isHeld: true },
+      endCallback: { isEnded: true },
+      controlPhone: { outcome: 'done' },
+    };
+    for (const [method, answer] of Object.entries(answers)) panel.answers.set(method, answer);
+    const report = (queue: readonly object[], calls: readonly object[] = []): Promise<void> => {
+      panel.answers.set('queue', queue);
+      return show(calls);
+    };
+    await report([]);
+    const sent = (name: string) =>
+      panel.commands.filter(({ method }) => method === name).map(({ params }) => params);
+    return { panel, report, sent, agent: (department = 'reception') => panel.user(['agent'], [department]) };
+  }
+
+  async function open(t: TestContext, ...rows: readonly Statement[]) {
+    await resetStore(store);
+    const tables = ['calls', 'call_steps', 'recording_parts', 'tickets', 'ticket_events', 'task_claims'];
+    await execute(...tables.map((table): Statement => [`DELETE FROM ${table}`]), ...rows);
+    return openNode(t);
+  }
+
+  before({ deadlineMs: 30_000 }, async (t) => {
+    store = await openTestStore(t);
+  });
+
+  it('shows a message with its ticket and its callback once, and finishes them together', async (t) => {
+    const { panel, report, sent, agent } = await open(t, ...planMessage(WANG));
+    await report([callbackOf(WANG)]);
+    const user = await agent();
+    assert.equal(await list(user), [`${WANG_KEYS.join()} open`]);
+    assert.is(await take(user), 'voicemail.wang');
+    assert.equal(sent('holdCallback'), [{ call: 'entry-wang', forMs: 30 * MINUTE_MS }]);
+    await user('POST', 'tasks/voicemail.wang/call', {});
+    assert.match(JSON.stringify(sent('controlPhone')), WANG.number);
+    assert.is(await finish(user, 'voicemail.wang', 'handled', WANG_KEYS), 'ok');
+    assert.equal(sent('endCallback'), [{ call: 'entry-wang' }]);
+    await report([]);
+    assert.equal([await list(user), await list(user, '?list=done')], [[], ['voicemail.wang done']]);
+    assert.equal(await read('SELECT status FROM tickets'), ['resolved']);
+    assert.equal(await read('SELECT kind FROM ticket_events ORDER BY rowid'), ['called', 'changed']);
+    assert.equal(
+      panel.store.entries
+        .map(({ action }) => action)
+        .filter((action) => /task|phone|voicemail|callback/.test(action)),
+      ['taskTaken', 'phoneDialled', 'voicemailHandled', 'callbackEnded'],
+    );
+  });
+
+  it('leaves open what has arrived since the agent looked, and a second message of the caller', async (t) => {
+    const { agent } = await open(
+      t,
+      ...planMessage(WANG),
+      ...planMessage({ ...WANG, callId: 'second', wallMs: WANG.wallMs + 1 }),
+    );
+    const user = await agent();
+    await take(user);
+    await execute(planMissedCall({ ...WANG, callId: 'again', wallMs: NOW }));
+    assert.match((await list(user))[0] ?? '', 'missedCall.again mine');
+    await finish(user, 'voicemail.wang', 'handled', WANG_KEYS);
+    assert.equal(await list(user), ['voicemail.second,ticket.voicemail-second,missedCall.again open']);
+  });
+
+  it('keeps a missed caller who calls again with the same agent, who must look again', async (t) => {
+    const { agent } = await open(t, planMissedCall(LI));
+    const [user, colleague] = [await agent(), await agent()];
+    await take(user);
+    await execute(planMissedCall({ ...LI, callId: 'again', wallMs: NOW }));
+    assert.equal(
+      [await take(colleague), await finish(user, 'missedCall.li', 'handled')],
+      [undefined, 'TASK_GONE'],
+    );
+    assert.equal(await list(user), ['missedCall.again mine']);
+  });
+
+  it('gives each task to one of the agents who press Next at once on two nodes', async (t) => {
+    const callers = [0, 1, 2, 3].map((at) => ({
+      callId: `c${String(at)}`,
+      number: `+861350000000${String(at)}`,
+      wallMs: NOW - 9 + at,
+    }));
+    const [a, b] = [await open(t, ...callers.flatMap(planMessage)), await openNode(t)];
+    const users = [await a.agent(), await a.agent(), await a.agent()];
+    // Each panel of the test numbers its accounts from zero.
+    for (let at = 0; at < 6; at += 1) users.push(await b.agent());
+    users.splice(3, 3);
+    const taken = await Promise.all(users.map((user) => take(user)));
+    assert.equal(
+      taken.filter(Boolean).sort(),
+      callers.map(({ callId }) => `voicemail.${callId}`),
+    );
+    assert.equal(
+      await Promise.all(users.map((user) => take(user))),
+      taken,
+      'a repeated request takes no second task',
+    );
+  });
+
+  it("refuses every action on a colleague's task, until the reservation has ended", async (t) => {
+    const { panel, agent, sent } = await open(t, planMissedCall(LI));
+    const [user, colleague] = [await agent(), await agent()];
+    const id = 'missedCall.li';
+    await take(colleague);
+    await user('POST', 'tasks/dismiss', { seen: [id] });
+    assert.equal(
+      [
+        await take(user, { id }),
+        (await user('POST', `tasks/${id}/call`, {})).error?.code,
+        await finish(user, id, 'handled'),
+      ],
+      Array(3).fill('TASK_TAKEN'),
+    );
+    assert.equal([await list(user), sent('controlPhone')], [[`${id} taken`], []]);
+    await execute(['UPDATE task_claims SET wall_ms = ?', Math.floor(panel.clock.wallMs()) - 30 * MINUTE_MS]);
+    assert.equal([await take(user), await finish(colleague, id, 'handled')], [id, 'TASK_TAKEN']);
+  });
+
+  it('gives out no task whose caller is on the line, or whose callback rings or is calling', async (t) => {
+    const { panel, report, agent } = await open(t, ...planMessage(WANG));
+    const user = await agent();
+    for (const [queue, calls] of [
+      [[], [callOf('wang', {})]],
+      [[callbackOf(WANG, { offer: { seatIds: ['seat-8002'], sinceWallMs: NOW } })], []],
+      [[], [callOf('back', { direction: 'outbound', ofCallId: 'wang' })]],
+    ] as const) {
+      await report(queue, calls);
+      assert.equal(
+        [await take(user), await finish(user, 'voicemail.wang', 'handled')],
+        [undefined, 'TASK_TAKEN'],
+      );
+    }
+    // The panel has not seen the ringing yet.
+    await report([callbackOf(WANG)]);
+    panel.answers.set('holdCallback', { isHeld: false });
+    assert.equal([await take(user), await read('SELECT * FROM task_claims')], [undefined, []]);
+  });
+
+  it('finishes nothing on "no answer" or when a task is given back, and moves on', async (t) => {
+    const { report, sent, agent } = await open(t, ...planMessage(WANG), planMissedCall(LI));
+    await report([callbackOf(WANG)]);
+    const [user, colleague] = [await agent(), await agent()];
+    await finish(user, (await take(user))!, 'release');
+    assert.equal(sent('holdCallback').at(-1), { call: 'entry-wang', forMs: 0 });
+    await finish(user, (await take(user))!, 'noAnswer');
+    assert.equal(await list(user), [`${WANG_KEYS.join()} later`, 'missedCall.li later']);
+    assert.equal(await list(colleague), [`${WANG_KEYS.join()} open`, 'missedCall.li later']);
+    assert.is(await finish(user, 'missedCall.li', 'confirmed'), 'PANEL_BAD_REQUEST');
+  });
+
+  it('does not bring a finished callback back as a missed call, and leaves an emergency callback to its list', async (t) => {
+    const { report, agent } = await open(t, planMissedCall(LI));
+    const entry = `INSERT INTO queue_entries (entry_id, call_id, node, generation, revision, department, priority, number, arrived_wall_ms,
+      state, attempts, changed_wall_ms) VALUES ('entry-li', 'li', 'a', 1, 1, 'reception', 0, '', 0, 'waiting', 0, 0)`;
+    await execute([entry]);
+    t.defer(() => execute(['DELETE FROM queue_entries']));
+    const emergency = callbackOf(WANG, { emergency: { sinceWallMs: NOW, trigger: 'lost' } });
+    await report([callbackOf(LI), emergency]);
+    const user = await agent();
+    assert.equal(await list(user), ['callback.entry-li open']);
+    await finish(user, 'callback.entry-li', 'handled');
+    await execute(["UPDATE queue_entries SET state = 'givenUp'"]);
+    await report([emergency]);
+    assert.equal(await list(user), []);
+  });
+
+  it('dismisses several callers, but no message, emergency, unselected or repeated call', async (t) => {
+    const caller = (callId: string, at: number, more: object = {}) =>
+      planMissedCall({ callId, number: `+861350000000${String(at)}`, wallMs: NOW - 100 + at, ...more });
+    const { agent } = await open(
+      t,
+      ...planMessage(WANG),
+      caller('chosen', 1),
+      caller('unselected', 2),
+      caller('repeated', 3),
+      caller('again', 3, { wallMs: NOW - 50 }),
+      caller('emergency', 4, { isEmergency: true }),
+      caller('afterEmergency', 4, { wallMs: NOW - 50 }),
+      caller('elsewhere', 5, { department: 'pharmacy' }),
+    );
+    const seen = ['chosen', 'repeated', 'afterEmergency', 'elsewhere'].map((id) => `missedCall.${id}`);
+    await (
+      await agent()
+    )('POST', 'tasks/dismiss', { seen: [...seen, ...WANG_KEYS] });
+    assert.equal(await read('SELECT call_id FROM call_steps WHERE step_no = 0'), ['chosen']);
+  });
+
+  it('lists the tickets that wait for a call, each for its assignee', async (t) => {
+    const { panel, agent } = await open(t);
+    const [user, colleague] = [await agent(), await agent()];
+    const assignee = panel.identity.options.cache.accounts.at(-1)!.accountId;
+    const tickets = {
+      fromWardline: {},
+      assigned: { assignee },
+      ofLeaver: { assignee: 'gone' },
+      resolved: { createdBy: 'li' },
+      inWork: { createdBy: 'li' },
+      resolvedFromWardline: {},
+      resolvedAndClosed: { createdBy: 'li' },
+      withoutNumber: { phone: '' },
+      risk: { channel: 'risk' },
+      elsewhere: { department: 'pharmacy' },
+    } as const;
+    await execute(
+      ...Object.entries(tickets).map(([ticketId, more], at) =>
+        planTicket({ ticketId, createdWallMs: NOW - 99 + at, ...more }),
+      ),
+      ["UPDATE tickets SET status = 'resolved', resolved_wall_ms = 1 WHERE ticket_id LIKE 'resolved%'"],
+      ["UPDATE tickets SET status = 'closed' WHERE ticket_id LIKE '%Closed'"],
+    );
+    assert.equal(await list(user), [
+      'ticket.fromWardline open',
+      'ticket.assigned assigned',
+      'ticket.ofLeaver open',
+      'ticket.resolved open',
+    ]);
+    assert.is(await take(colleague, { id: 'ticket.assigned' }), 'ticket.assigned');
+    assert.is(
+      await finish(colleague, 'ticket.assigned', 'handled'),
+      'PANEL_BAD_REQUEST',
+      'it is finished on its own form',
+    );
+  });
+
+  it("keeps to the user's departments and role, and leaves a transferred ticket to its new department", async (t) => {
+    const { panel, report, agent } = await open(t, ...planMessage(WANG), planMissedCall(LI));
+    await report([callbackOf(WANG)]);
+    const [user, outsider, officer] = [
+      await agent(),
+      await agent('pharmacy'),
+      await panel.user(['complianceOfficer']),
+    ];
+    assert.equal(
+      [await list(outsider), await finish(outsider, 'voicemail.wang', 'handled')],
+      [[], 'TASK_GONE'],
+    );
+    panel.answers.set('followUpCalls', { due: 3, isQuiet: false, task: null });
+    const numbersOf = async (one: User) =>
+      (await one<TaskList>('GET', 'tasks')).tasks.map(({ number, due }) => due ?? number);
+    assert.equal(await numbersOf(user), ['+86138****8000', '+86139****9000', 3]);
+    assert.equal(await numbersOf(officer), [WANG.number, LI.number]);
+    await execute(["UPDATE tickets SET department = 'pharmacy'"]);
+    await finish(user, 'voicemail.wang', 'handled', WANG_KEYS);
+    assert.equal(await list(outsider), ['ticket.voicemail-wang open', 'followUp.due open']);
+  });
+
+  it('names a source that cannot be read, and lists the others', async (t) => {
+    const { panel, agent } = await open(t, planMissedCall(LI));
+    panel.answers.set('callLists', () => {
+      throw new Error('the business process is down');
+    });
+    const { tasks, failed } = await (await agent())<TaskList>('GET', 'tasks');
+    assert.equal([tasks.length, failed], [1, ['callList']]);
+  });
+});

@@ -1,0 +1,100 @@
+/** Routes for the task list. Other features supply the tasks through the hook `taskSources`. */
+import Type from 'typebox';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { Tasks, type TaskReader } from '#appliance/business/patients/tasks/index.js';
+import { TASK_RESULTS } from '#appliance/business/patients/tasks/model/results.js';
+import { TASK_VIEWERS } from '#appliance/business/patients/tasks/model/roles.js';
+import { TaskList, TaskView } from '#appliance/business/patients/tasks/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { routeWith } from '#web-admin/http/route.js';
+import { dialPatient, findCallProof } from '../screen-pop/call-access.js';
+import { DialResult } from '../tickets/schemas.js';
+import type { Parts } from './feature.js';
+
+const KEYS_MAX = 4000;
+/** The workspace shows only the head of the list. */
+const HEAD_ROWS = 20;
+
+const key = text(250, requestHints.idFromList.en);
+const keys = Type.Array(key, { maxItems: KEYS_MAX, description: requestHints.idFromList.en });
+const params = Type.Object({ id: key }, strict);
+
+function tasksOf({ hooks, context, account, toleratesLag = false }: Parts & TaskReader): Tasks {
+  const sources = Object.fromEntries(hooks.flatMap(({ taskSources = {} }) => Object.entries(taskSources)));
+  const read = toleratesLag ? { ...context, store: context.store.toleratingLag() } : context;
+  return new Tasks(sources, { context: read, account, toleratesLag });
+}
+
+const route = routeWith<Parts>();
+
+export const routes = {
+  'GET /api/tasks': route({
+    summary:
+      "List the open tasks of the account's departments, the first 20 of them, or the latest finished ones",
+    access: TASK_VIEWERS,
+    query: Type.Object(
+      {
+        list: Type.Optional(
+          Type.Enum(['open', 'head', 'done'], { description: requestHints.listedValue.en }),
+        ),
+      },
+      strict,
+    ),
+    response: TaskList,
+    handle({ parts, account, request, query: { list } }) {
+      const toleratesLag = request.headers['x-wardline-read'] === 'replica';
+      const tasks = tasksOf({ ...parts, account, toleratesLag });
+      return list === 'done' ? tasks.listDone() : tasks.list(list === 'head' ? HEAD_ROWS : undefined);
+    },
+  }),
+  'POST /api/tasks/take': route({
+    summary: 'Reserve a task for 30 minutes: the named one, or the next of one source or of any; audited',
+    access: AGENT_ROLES,
+    body: Type.Object({ id: Type.Optional(key), source: Type.Optional(key) }, strict),
+    response: Type.Object({ task: nullable(TaskView) }),
+    handle: async ({ parts, account, body }) => ({
+      task: await tasksOf({ ...parts, account }).takeTask(body),
+    }),
+  }),
+  'POST /api/tasks/:id/call': route({
+    summary: "Call the task's patient from the user's desk phone",
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params,
+    response: DialResult,
+    handle: ({ parts, account, session, params: { id } }) =>
+      tasksOf({ ...parts, account }).call(id, (number, reason) =>
+        dialPatient(parts, session, number, reason),
+      ),
+  }),
+  'POST /api/tasks/:id/result': route({
+    summary: 'Record a result. `handled` finishes the parts that `seen` names; audited',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params,
+    body: Type.Object(
+      { result: Type.Enum(TASK_RESULTS, { description: requestHints.result.en }), seen: Type.Optional(keys) },
+      strict,
+    ),
+    response: Type.Object({
+      isAgentsWord: Type.Boolean({
+        description: 'No call was answered, so the result has gone to a supervisor.',
+      }),
+    }),
+    handle: ({ parts, account, params: { id }, body }) =>
+      tasksOf({ ...parts, account }).finish(id, body, (number) => findCallProof(parts, account, number)),
+  }),
+  'POST /api/tasks/dismiss': route({
+    summary:
+      'Finish missed calls and callbacks without a call; emergencies and callers who have called again stay',
+    access: AGENT_ROLES,
+    bodyBytesMax: 128 * KEYS_MAX,
+    body: Type.Object({ seen: keys }, strict),
+    handle: ({ parts, account, body }) => tasksOf({ ...parts, account }).dismiss(body.seen),
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
+}

@@ -1,0 +1,25 @@
+import { TASK_VIEWERS } from '#appliance/business/patients/tasks/model/roles.ts';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { TasksTodo } from './todo.tsx';
+
+export const tasks: UiFeature = {
+  pages: [
+    {
+      route: 'tasks',
+      listsPatients: true,
+      entry: 'workspace',
+      position: 20,
+      redirects: {
+        voicemail: 'tasks',
+        'missed-calls': 'tasks',
+        'call-lists': 'tasks',
+        'follow-up-calls': 'tasks',
+      },
+      title: 'nav.tasks',
+      component: lazyPage(() => import('./tasks-page.tsx')),
+      roles: TASK_VIEWERS,
+      todo: TasksTodo,
+    },
+  ],
+};

@@ -1,0 +1,43 @@
+/** Puts the tickets that wait for a call on the task list. A ticket is finished on its own form, or with its voicemail. */
+import type { TaskSource } from '#appliance/business/patients/tasks/index.js';
+import {
+  listTicketsToCall,
+  noteCall,
+  readPresentedNumber,
+} from '#appliance/business/patients/tickets/index.js';
+
+const TICKETS_MAX = 1000;
+
+export const ticketTasks: TaskSource = {
+  async list({ context, account }) {
+    const tickets = await listTicketsToCall(context, account, TICKETS_MAX);
+    return {
+      isCut: tickets.length >= TICKETS_MAX,
+      parts: tickets.map(({ row, number, subject, assignee }) => {
+        const messageId = row.channel === 'voicemail' ? row.contact_id : null;
+        const isResolved = row.status === 'resolved';
+        return {
+          id: row.ticket_id,
+          cause: messageId === null ? `ticket ${row.ticket_id}` : `call ${messageId}`,
+          nature: isResolved ? 'routine' : 'request',
+          wallMs: row.resolved_wall_ms ?? row.created_wall_ms,
+          department: row.department,
+          number,
+          assignee,
+          isUrgent: !isResolved && row.priority === 'urgent',
+          facts: [
+            { text: 'tasks.named', values: { name: `#${String(row.number)} ${subject}`.trim() } },
+            ...(subject === '' && messageId === null ? [{ text: `ticketType.${row.type}` }] : []),
+            ...(isResolved ? [{ text: 'tickets.awaitsCall' }] : []),
+          ],
+          results: ['noAnswer', 'release'],
+          dial: async () => ({
+            number: await readPresentedNumber(context, row.contact_id, number),
+            reason: messageId === null ? 'agent' : { returns: messageId },
+          }),
+          onDialled: () => noteCall(context, account, row),
+        };
+      }),
+    };
+  },
+};

@@ -1,0 +1,28 @@
+/** What a message adds to the task list. */
+import type { ReactNode } from 'react';
+import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
+import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
+import type { TaskPartProps } from '#web-admin/ui/feature.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { PlayMessage } from '../../tickets/ui/play-message.tsx';
+import { GRANT_SIGNERS } from '../model/roles.ts';
+import { StandingGrants, useStandingGrants } from './standing-grants.tsx';
+
+export function MessageActions({ task, part: { id, facts } }: TaskPartProps): ReactNode {
+  const t = useTexts();
+  const mayPlay = useStandingGrants().data?.some((one) => one.department === task.department && one.mayPlay);
+  const mayRequest = useHasRole(...REQUESTER_ROLES);
+  if (facts.some(({ text }) => text === 'voicemail.noAudio')) return null;
+  if (mayPlay === true || !mayRequest) return <PlayMessage callId={id} />;
+  return <SmallButton href={`#/recordings/${id}`}>{t('voicemail.listen')}</SmallButton>;
+}
+
+export function GrantsButton(): ReactNode {
+  const t = useTexts();
+  return (
+    useHasRole(...GRANT_SIGNERS) && (
+      <DialogButton label={t('voicemail.grants')}>{(close) => <StandingGrants close={close} />}</DialogButton>
+    )
+  );
+}
