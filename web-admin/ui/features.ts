@@ -3,8 +3,6 @@ export { login } from '../features/platform/login/ui/feature.ts';
 export { accounts } from '../features/platform/accounts/ui/feature.ts';
 export { userJobs } from '../features/platform/user-jobs/ui/feature.ts';
 export { alerts } from '../features/platform/alerts/ui/feature.ts';
-export { audit } from '../features/platform/audit/ui/feature.ts';
-export { seals } from '../features/platform/seals/ui/feature.ts';
 
 export { drStatus } from '../features/site/dr-status/ui/feature.ts';
 export { drills } from '../features/site/drills/ui/feature.ts';
@@ -28,7 +26,6 @@ export { flows } from '../features/telephony/flows/ui/feature.ts';
 export { calls } from '../features/telephony/calls/ui/feature.ts';
 export { agents } from '../features/telephony/agents/ui/feature.ts';
 
-export { keys } from '../features/recording/keys/ui/feature.ts';
 export { recordingStorage } from '../features/recording/recording-storage/ui/feature.ts';
 export { retention } from '../features/recording/retention/ui/feature.ts';
 export { recordings } from '../features/recording/recordings/ui/feature.ts';
@@ -67,8 +64,6 @@ export { staffing } from '../features/workforce/staffing/ui/feature.ts';
 
 export { risk } from '../features/governance/risk/ui/feature.ts';
 export { sharing } from '../features/governance/sharing/ui/feature.ts';
-export { accessReport } from '../features/governance/access-report/ui/feature.ts';
-export { cryptoProfile } from '../features/governance/crypto-profile/ui/feature.ts';
 export { keyRotation } from '../features/governance/key-rotation/ui/feature.ts';
 export { compliance } from '../features/governance/compliance/ui/feature.ts';
 

@@ -15,7 +15,7 @@ import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const SHOTS = join(projectRoot, 'artefacts/panel-shots');
-const TABS = ['events', 'lists', 'packs', 'limits'] as const;
+const VIEWS = { events: 'risk', lists: 'risk/lists', packs: 'risk/packs', limits: 'self-service-limits' };
 
 spec('fraud and risk rules in a browser', { deadlineMs: 200_000 }, (it, before) => {
   let pages: PagesBrowser;
@@ -23,8 +23,7 @@ spec('fraud and risk rules in a browser', { deadlineMs: 200_000 }, (it, before) 
   const click = (name: string): Promise<void> =>
     pages.page.getByRole('button', { name, exact: true }).last().click();
   const sees = (text: string): Promise<void> => pages.page.getByText(text).first().waitFor();
-  const openTab = (tab: (typeof TABS)[number]): Promise<void> =>
-    pages.page.getByRole('tab').nth(TABS.indexOf(tab)).click();
+  const open = (view: keyof typeof VIEWS): Promise<void> => pages.goTo(VIEWS[view]);
   const choose = (name: string, content: string): Promise<void> =>
     pages.page
       .locator('input[type=file]:enabled')
@@ -54,17 +53,17 @@ spec('fraud and risk rules in a browser', { deadlineMs: 200_000 }, (it, before) 
 
   it('saves a limit of self-service', async () => {
     const field = pages.page.getByLabel('Patients per phone in 30 days');
-    await openTab('limits');
+    await open('limits');
     await field.fill('7');
     await click('Save');
     await sees('The limits have been saved');
-    await openTab('events');
-    await openTab('limits');
+    await open('events');
+    await open('limits');
     assert.is(await field.inputValue(), '7');
   });
 
   it('tries the demo pack and starts its shadow mode, but leaves the approval to a second person', async () => {
-    await openTab('packs');
+    await open('packs');
     await click('Try on history');
     await click('Start shadow mode');
     await sees('cannot approve it');
@@ -79,7 +78,7 @@ spec('fraud and risk rules in a browser', { deadlineMs: 200_000 }, (it, before) 
     await closeDialog();
   });
 
-  it('shows every tab accessibly in both languages', async () => {
+  it('shows every view accessibly in both languages', async () => {
     const violations = [];
     for (const [language, suffix] of [
       ['zh', '.zh-CN'],
@@ -87,27 +86,29 @@ spec('fraud and risk rules in a browser', { deadlineMs: 200_000 }, (it, before) 
     ] as const) {
       await pages.setLanguage(language);
       await pages.show({});
-      for (const tab of TABS) {
-        await openTab(tab);
+      for (const [view, address] of Object.entries(VIEWS)) {
+        await pages.goTo(address);
         await pages.page
-          .locator(`[id$=panel-${tab}] ${tab === 'limits' ? 'input' : '.ant-table-row'}`)
+          .locator(
+            view === 'limits' ? 'form input' : `${address.includes('/') ? '.ant-drawer' : ''} .ant-table-row`,
+          )
           .first()
           .waitFor();
         await pages.page.mouse.move(0, 0);
         violations.push(...(await findViolations(pages.page)));
-        await pages.page.screenshot({ path: join(SHOTS, `risk-${tab}${suffix}.png`) });
+        await pages.page.screenshot({ path: join(SHOTS, `risk-${view}${suffix}.png`) });
       }
     }
     assert.equal(violations, []);
   });
 
   it('lifts a restriction, and adds, imports and removes numbers', async () => {
-    await openTab('events');
+    await open('events');
     await pages.page.getByRole('button', { name: 'Lift' }).first().click();
     await pages.page.getByLabel('Put the number on the allow list').check();
     await click('Lift');
     await sees('Lifted by');
-    await openTab('lists');
+    await pages.page.getByRole('link', { name: 'Number lists' }).click();
     await sees('Allow list (2)');
     await click('Add a number');
     await pages.page.getByLabel('Number', { exact: true }).fill('120');
@@ -129,7 +130,7 @@ spec('fraud and risk rules in a browser', { deadlineMs: 200_000 }, (it, before) 
     await click('Remove');
     await pages.page.locator('.ant-popconfirm').getByRole('button', { name: 'Remove' }).click();
     await sees('Block list (3)');
-    await pages.page.locator('.ant-table-row').nth(3).waitFor({ state: 'detached' });
-    assert.is(await pages.page.locator('.ant-table-row').count(), 3);
+    await pages.page.locator('.ant-drawer .ant-table-row').nth(3).waitFor({ state: 'detached' });
+    assert.is(await pages.page.locator('.ant-drawer .ant-table-row').count(), 3);
   });
 });

@@ -68,7 +68,7 @@ spec('the map of clinics in the panel', { deadlineMs: 120_000 }, (it, before) =>
       await pages.page.getByRole('row', { name: clinic }).getByRole('button').click();
       if (clinic === '心内科') await choose('Departments', 'Reception');
       await click('Save');
-      await pages.page.getByRole('dialog').waitFor({ state: 'detached' });
+      await pages.page.locator('.ant-modal').waitFor({ state: 'detached' });
     }
     await pages.page.getByRole('row', { name: /心内科.*Reception/ }).waitFor();
     await see('Hospital-wide staff only');

@@ -213,14 +213,15 @@ spec('departments and the calendar', { deadlineMs: 120_000 }, (it, before) => {
     await see('尚未启用');
     assert.is(await tick().count(), 0);
     await inspect('routing-not-live');
-    const toCalendar = () => page.getByRole('link', { name: '节假日日历' }).click();
-    await declineToLeave(toCalendar);
+    const toSettings = () => page.locator('.page-tabs').getByRole('link', { name: '设置' }).click();
+    await declineToLeave(toSettings);
     await click('保存并生效');
     await click('确定');
     await page.locator('.draft-bar').waitFor({ state: 'detached' });
     assert.ok(routing().numbers.some(({ priority }) => priority === 3));
     page.once('dialog', (question) => void question.dismiss());
-    await toCalendar();
+    await toSettings();
+    await page.getByRole('link', { name: /^节假日日历/ }).click();
     await see('国庆中秋');
   });
 

@@ -151,13 +151,13 @@ spec('reports in a browser', { deadlineMs: 180_000 }, (it, before) => {
 
   it('schedules a report, and shows why it could not be sent', async () => {
     const { page, panel } = pages;
-    await page.getByRole('tab', { name: 'Scheduled e-mail' }).click();
+    await page.getByRole('link', { name: 'Scheduled e-mail' }).click();
     await page.getByText('ask an operator to add an e-mail channel').waitFor();
     // Nothing listens on this port.
     await addMailServer(panel, 9);
     await inspect({
       'reports-schedule': async () => {
-        await page.getByRole('tab').nth(1).click();
+        await page.locator('a[href="#/reports/schedules"]').click();
         await page.locator('.ant-btn-primary').click();
         await page.locator('#name').fill('门诊周报');
         await page.locator('#to').fill('head@hospital.example,');

@@ -81,6 +81,7 @@ const ROUTES = [
   'risk',
   'accounts',
   'settings',
+  'call-settings',
   'wall',
 ];
 /** Selects the page's own UI text, as opposed to data that the hospital has entered. */

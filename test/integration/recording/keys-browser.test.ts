@@ -110,7 +110,7 @@ spec('keys and retention in the browser', { deadlineMs: 280_000 }, (it) => {
       await openOwnAccount(admin);
       await admin.screenshot(`approval-keys-${display.language}`);
       for (const route of ['keys', 'retention']) {
-        await admin.goTo(route);
+        await admin.goTo(route === 'keys' ? 'keys/vaults' : route);
         await admin.page
           .getByText(route === 'keys' ? /Software token|软件令牌/ : '2026-民初-117')
           .first()
@@ -134,7 +134,7 @@ spec('keys and retention in the browser', { deadlineMs: 280_000 }, (it) => {
     const live = await officer.page.evaluate(() => fetch('/api/live').then((response) => response.text()));
     assert.not.match(live, /"code":"(recorder|vault|cluster|retention)/);
 
-    await admin.goTo('keys');
+    await admin.goTo('keys/vaults');
     await click(admin, 'Rotate keys');
     await click(admin, 'OK');
     await admin.page.getByText('Decrypt only').first().waitFor();

@@ -62,9 +62,10 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await logIn(approver, 'b', '安全管理员');
   });
 
-  it('plays a call after four clicks and one approval on the other node', async () => {
+  it('plays a call after five clicks and one approval on the other node', async () => {
     const { page } = officer;
-    await page.getByRole('link', { name: '合规', exact: true }).click();
+    await page.getByRole('link', { name: '联络记录', exact: true }).click();
+    await page.getByRole('link', { name: '录音', exact: true }).click();
     await waitFor(
       'the recording is listed',
       async () => {
@@ -81,7 +82,6 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await button(officer, '提交').click();
 
     await approver.page.getByRole('link', { name: /合规\s*1/ }).click();
-    await approver.page.getByRole('link', { name: /审批\s*1/ }).click();
     await button(approver, '签名并同意').waitFor();
     await check(approver, 'recording-inbox-zh');
     await button(approver, '签名并同意').click();

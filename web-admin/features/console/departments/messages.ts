@@ -2,8 +2,8 @@ import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'about.departments': {
-    en: 'Each department’s numbers, hours, queue and people.',
-    zh: '各科室的号码、服务时间、队列和人员。',
+    en: 'Each department’s numbers, hours, queue, people and clinics.',
+    zh: '各科室的号码、服务时间、队列、人员和门诊科室。',
   },
   'nav.departments': { en: 'Departments', zh: '科室' },
   'departmentPage.add': { en: 'Add a department', zh: '新增科室' },

@@ -2,10 +2,6 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'about.accessReport': {
-    en: 'List everyone who has seen one patient’s data.',
-    zh: '列出查看过某位患者数据的所有人。',
-  },
   'accessReport.title': { en: 'Patient access report', zh: '患者数据访问报告' },
   'accessReport.help': {
     en: "Lists the staff and the partners who have seen or handled one patient's data, from the audit log.",

@@ -152,6 +152,7 @@ const CHECKS: Readonly<Record<string, Definition>> = {
   retention: { decide: checkRetention, alarms: /^retention(Overdue|PeriodsDiffer)$/ },
   logAge: { decide: checkLogAge },
   auditIntegrity: { decide: checkAuditIntegrity, alarms: /^audit(Unwritable|Forked)$/ },
+  storeIntegrity: { decide: () => ['met', 'rowsSealed'], alarms: /^seal/ },
   twoFactor: { decide: checkTwoFactor },
   separation: { decide: checkSeparation },
   fieldEncryption: {

@@ -2,6 +2,17 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'keyList.open': { en: 'A rotation is due or unfinished', zh: '需要轮换，或轮换尚未完成' },
+  'keyList.about.algorithms': { en: 'International or SM algorithms.', zh: '国际算法或国密算法。' },
+  'keyList.about.site': {
+    en: 'Encrypt patient data and the links between nodes.',
+    zh: '用于加密患者数据和节点间的链路。',
+  },
+  'keyList.about.vaults': {
+    en: 'Encrypt the recordings, and are held in the key vaults.',
+    zh: '用于加密录音，保存在密钥库中。',
+  },
+  'keyList.vaults': { en: 'Recording keys', zh: '录音密钥' },
   'about.compliance': {
     en: 'Check the site against the rules, and export the result.',
     zh: '对照法规自查，并导出结果。',
@@ -54,6 +65,15 @@ export const messages = {
   'complianceCheck.auditIntegrity.fix': {
     en: 'An audit administrator verifies the log under Compliance → Audit log, and follows the advice for any problem.',
     zh: '请审计管理员在审计日志页执行校验，并按提示处理发现的问题。',
+  },
+  'complianceCheck.storeIntegrity': { en: 'Integrity of accounts and rights', zh: '账号与权限数据的完整性' },
+  'complianceCheck.storeIntegrity.rule': {
+    en: 'GB/T 22239-2019 8.1.4.7: the integrity of important stored data is protected.',
+    zh: 'GB/T 22239-2019 8.1.4.7：保证重要数据在存储过程中的完整性。',
+  },
+  'complianceCheck.storeIntegrity.fix': {
+    en: 'A security administrator reviews the changes under Store integrity, and repairs them.',
+    zh: '请安全管理员在“数据完整性”中核查并修复。',
   },
   'complianceCheck.twoFactor': { en: 'Two-factor login', zh: '双因素登录' },
   'complianceCheck.twoFactor.rule': {
@@ -131,6 +151,10 @@ export const messages = {
     zh: '请运维人员在“系统 → 网络”页确认每个节点均使用医院的时间服务器。',
   },
   'complianceFinding.storeUnavailable': { en: 'The store could not be read.', zh: '无法读取数据库。' },
+  'complianceFinding.rowsSealed': {
+    en: 'Each node checks the seals of the rows that grant rights.',
+    zh: '各节点持续校验权限相关数据的签名。',
+  },
   'complianceFinding.noVault': { en: 'No key vault is responding.', zh: '没有密钥库响应。' },
   'complianceFinding.retention': {
     en: 'Emergency {emergency} years, outpatient {outpatient}, inpatient {inpatient}, counted from the call.',

@@ -2,7 +2,6 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'about.cryptography': { en: 'Choose international or SM algorithms.', zh: '选择国际算法或国密算法。' },
   'nav.cryptoProfile': { en: 'Cryptography', zh: '密码算法' },
   'cryptoProfile.help': {
     en: 'The SM profile is for hospitals that must pass a commercial-cryptography assessment. Its algorithms run in software, which is not a certified cryptographic module.',

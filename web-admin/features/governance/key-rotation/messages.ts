@@ -2,7 +2,6 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'about.siteKeys': { en: 'Replace the site’s keys.', zh: '轮换站点密钥。' },
   'nav.siteKeys': { en: 'Site keys', zh: '站点密钥' },
   'siteKeys.current': { en: 'Keys in use', zh: '当前密钥' },
   'siteKeys.dataKey': { en: 'Data key ID', zh: '数据密钥 ID' },

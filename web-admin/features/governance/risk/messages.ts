@@ -2,6 +2,11 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'risk.events': { en: 'Events', zh: '风险事件' },
+  'about.selfServiceLimits': {
+    en: 'How many codes and bookings one phone may ask for.',
+    zh: '同一号码可获取验证码和预约的次数上限。',
+  },
   'about.risk': {
     en: 'Detect toll fraud and abuse, and block numbers.',
     zh: '发现盗打和滥用，管理号码黑名单。',
@@ -11,7 +16,6 @@ export const messages = {
     en: 'Calls to an emergency number are never blocked. A blocked, limited or challenged caller can always press 1 for the emergency line.',
     zh: '拨打急救号码的来电永不拦截。被拦截、限制或要求验证的来电者始终可以按 1 转急救。',
   },
-  'risk.events': { en: 'Events', zh: '风险事件' },
   'risk.lists': { en: 'Number lists', zh: '号码名单' },
   'risk.limits': { en: 'Self-service limits', zh: '自助服务限额' },
   'riskLimits.codes': { en: 'Unused SMS codes', zh: '未使用的短信验证码' },

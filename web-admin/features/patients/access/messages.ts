@@ -6,10 +6,6 @@ export const messages = {
     en: 'Which test results patients may get by themselves.',
     zh: '患者可自助查看哪些检验检查报告。',
   },
-  'about.clinics': {
-    en: 'Choose which departments see which clinics of the HIS.',
-    zh: '指定各科室可查看哪些 HIS 门诊和病区。',
-  },
   'nav.clinics': { en: 'Clinics', zh: '门诊科室归属' },
   'clinicMap.help': {
     en: "Give each clinic and ward of the HIS to the departments that look after its patients. A department's reminders, call lists, clinic cancellations and follow-up plans reach only those patients. A change applies at once, also to what is running.",

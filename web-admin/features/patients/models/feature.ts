@@ -24,6 +24,7 @@ export const models = defineFeature(NEEDS, {
   routes,
   setUp,
   messages,
+  hooks: () => ({ inUse: { models: "SELECT 1 FROM config_versions WHERE kind = 'models'" } }),
   errors: [modelErrors],
   approvals: MODEL_APPROVALS,
 });

@@ -2,13 +2,14 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'auditBy.search': { en: 'All entries', zh: '全部记录' },
+  'auditBy.access': { en: 'By recording', zh: '按录音' },
+  'auditBy.patient': { en: 'By patient', zh: '按患者' },
   'about.audit': {
     en: 'See who did what, and who saw a patient’s data.',
     zh: '查询谁做了什么、谁查看过患者数据。',
   },
   'auditPage.title': { en: 'Audit log', zh: '审计日志' },
-  'auditPage.search': { en: 'Search', zh: '日志查询' },
-  'auditPage.access': { en: 'Recording access', zh: '录音访问查询' },
   'auditPage.verification': { en: 'Verification and export', zh: '校验与导出' },
   'auditPage.time': { en: 'Time', zh: '时间' },
   'auditPage.actor': { en: 'User', zh: '操作人' },

@@ -2,7 +2,6 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'about.integrity': { en: 'Find rows that were changed outside the panel.', zh: '发现绕过面板修改的数据。' },
   'nav.seals': { en: 'Store integrity', zh: '数据完整性' },
   'seals.help': {
     en: 'Accounts, approvals, settings, backup keys and other records that grant rights or name a destination are protected. A change that was made directly in the store is ignored and listed here.',

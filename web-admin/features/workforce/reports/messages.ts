@@ -3,7 +3,6 @@ import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.contactReports': { en: 'Contact reports', zh: '话务报表' },
-  'reports.report': { en: 'Report', zh: '报表' },
   'reports.title': { en: '{hospital}: contact report', zh: '{hospital} 话务报表' },
   'reports.fileName': { en: 'Contact report', zh: '话务报表' },
   'reports.zone': { en: 'Days in {zone}', zh: '时区：{zone}' },

@@ -10,7 +10,6 @@ export const messages = {
   'nav.forecast': { en: 'Forecast', zh: '话务预测' },
   'nav.roster': { en: 'Roster', zh: '排班' },
   'nav.ownShifts': { en: 'My shifts', zh: '我的班表' },
-  'nav.suggestions': { en: 'Suggestions', zh: '路由建议' },
   'suggestions.title': { en: 'Routing suggestions', zh: '路由建议' },
   'staffing.demo': { en: 'Demo data', zh: '演示数据' },
   'staffing.department': { en: 'Department', zh: '科室' },

@@ -1,5 +1,5 @@
 /** The list of departments, and the page of one. Each change is activated as it is saved. */
-import { Badge, Flex } from 'antd';
+import { Badge, Button, Flex } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation, useRoute } from 'wouter';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
@@ -9,14 +9,17 @@ import { isDepartmentOpen, takesEmergencies } from '#cluster/base/hospital-calen
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { useTimeOfDay } from '#web-admin/ui/clock.ts';
+import { CALL_MANAGERS } from '#web-admin/ui/feature.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { PageHead } from '#web-admin/ui/layout.tsx';
+import { Page, PageHead } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
+import { SidePanel } from '#web-admin/ui/side-panel.tsx';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { ClinicMapEditor } from '../../../patients/access/ui/clinic-map.tsx';
 import { useSaveLive } from '../../../platform/config-versions/ui/use-live-change.ts';
 import { putRow } from '../../../telephony/routing/model/edit-routing.ts';
 import { readActive } from '../../../telephony/routing/ui/read-routing.ts';
@@ -42,6 +45,12 @@ function DepartmentList({ setup, mayEdit, save }: Omit<SectionProps, 'department
   const [, navigate] = useLocation();
   const [isAdding, setAdding] = useState(false);
   const { routing, agents } = setup;
+  const seesClinics = useHasRole(...CLINIC_MAP_READERS);
+  const { data: map } = useApi('GET /api/clinic-map', { enabled: seesClinics });
+  const clinicsOf = ({ id }: Department): ReactNode =>
+    map?.allClinics.includes(id) === true
+      ? t('departmentPage.allClinics')
+      : map?.clinics.filter(({ departments }) => departments.includes(id)).length;
   const add = async (department: Department): Promise<void> => {
     await save(putRow(routing, 'departments', undefined, department));
     navigate(`/departments/${department.id}`);
@@ -49,9 +58,12 @@ function DepartmentList({ setup, mayEdit, save }: Omit<SectionProps, 'department
   return (
     <>
       <PageHead title={t('nav.departments')}>
-        {mayEdit && (
-          <ActionButton type="primary" action="departmentPage.add" onClick={() => setAdding(true)} />
-        )}
+        <Flex wrap gap={8}>
+          {seesClinics && <Button href="#/departments/his/clinics">{t('nav.clinics')}</Button>}
+          {mayEdit && (
+            <ActionButton type="primary" action="departmentPage.add" onClick={() => setAdding(true)} />
+          )}
+        </Flex>
       </PageHead>
       <DataTable<Department>
         rowKey="id"
@@ -69,6 +81,7 @@ function DepartmentList({ setup, mayEdit, save }: Omit<SectionProps, 'department
           ),
           column(t('rule.hours'), (one) => hoursText(t, one)),
           column(t('departmentPage.agents'), ({ id }) => membersOf(agents, id).length),
+          column(t('departmentPage.clinics'), clinicsOf, { hidden: !seesClinics }),
           column(
             t('departmentPage.missing'),
             (one) =>
@@ -139,7 +152,7 @@ function OneDepartment({
   );
 }
 
-export default function DepartmentsPage(): ReactNode {
+function Departments(): ReactNode {
   const id = useRoute('/departments/:id')[1]?.id;
   const { agents, seats } = useSite().directory;
   const mayEdit = useHasRole(...OPERATOR_ROLES);
@@ -174,5 +187,27 @@ export default function DepartmentsPage(): ReactNode {
         </QueryResult>
       )}
     </QueryResult>
+  );
+}
+
+export default function DepartmentsPage(): ReactNode {
+  const t = useTexts();
+  const seesClinics = useHasRole(...CLINIC_MAP_READERS);
+  // Compliance officers and clinicians may see the departments' clinics, but not their routing.
+  if (!useHasRole(...CALL_MANAGERS))
+    return (
+      <Page title={t('nav.clinics')}>
+        <ClinicMapEditor />
+      </Page>
+    );
+  return (
+    <>
+      <Departments />
+      {seesClinics && (
+        <SidePanel path="departments/his/clinics" title={t('nav.clinics')}>
+          <ClinicMapEditor />
+        </SidePanel>
+      )}
+    </>
   );
 }

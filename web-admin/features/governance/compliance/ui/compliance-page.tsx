@@ -5,16 +5,21 @@ import type { ReactNode } from 'react';
 import { dayOf } from '#cluster/base/calendar.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { download } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
-import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
+import { SidePanel } from '#web-admin/ui/side-panel.tsx';
+import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { getTexts } from '#web-admin/ui/page-texts.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { SEAL_READERS } from '../../../platform/seals/model/roles.ts';
+import { StoreIntegrity } from '../../../platform/seals/ui/store-integrity.tsx';
 import type { Check } from '../checks.ts';
 import { describeCheck } from '../model/describe-check.ts';
+import { COMPLIANCE_READERS } from '../model/roles.ts';
 
 const REFRESH_MS = 30_000;
 /** In the order of the list, which puts what needs attention first. */
@@ -24,6 +29,7 @@ const BADGES = { notMet: 'error', unknown: 'warning', met: 'success', notApplica
 function CheckTable({ checks }: { readonly checks: readonly Check[] }): ReactNode {
   const t = useTexts();
   const texts = getTexts(useI18n().language).messages;
+  const seesSeals = useHasRole(...SEAL_READERS);
   const rows = STATES.flatMap((state) => checks.filter((check) => check.state === state)).map((check) => ({
     check,
     text: describeCheck(check, texts),
@@ -48,12 +54,15 @@ function CheckTable({ checks }: { readonly checks: readonly Check[] }): ReactNod
           ),
           { width: '42%' },
         ),
-        column(t('compliance.finding'), ({ text }) => (
+        column(t('compliance.finding'), ({ check, text }) => (
           <>
             {text.findings.map((finding) => (
               <div key={finding}>{finding}</div>
             ))}
             <div className="hint">{text.fix}</div>
+            {check.id === 'storeIntegrity' && seesSeals && (
+              <SmallButton href="#/compliance/integrity">{t('nav.seals')}</SmallButton>
+            )}
           </>
         )),
       ]}
@@ -61,7 +70,7 @@ function CheckTable({ checks }: { readonly checks: readonly Check[] }): ReactNod
   );
 }
 
-export default function CompliancePage(): ReactNode {
+function Checks(): ReactNode {
   const { t, dateTime } = useTranslator();
   const { language } = useI18n();
   const { settings } = useSite();
@@ -76,8 +85,7 @@ export default function CompliancePage(): ReactNode {
       ),
     );
   return (
-    <Page title={t('compliance.title')}>
-      <Notice type="info" title={t('compliance.help')} />
+    <Page title={t('compliance.title')} help={t('compliance.help')}>
       <QueryResult query={query}>
         {({ checks, checkedWallMs }) => (
           <>
@@ -106,5 +114,27 @@ export default function CompliancePage(): ReactNode {
       </QueryResult>
       <p className="hint">{t('compliance.notChecked')}</p>
     </Page>
+  );
+}
+
+export default function CompliancePage(): ReactNode {
+  const t = useTexts();
+  const seesSeals = useHasRole(...SEAL_READERS);
+  // Operators may see only this one check.
+  if (!useHasRole(...COMPLIANCE_READERS))
+    return (
+      <Page title={t('nav.seals')}>
+        <StoreIntegrity />
+      </Page>
+    );
+  return (
+    <>
+      <Checks />
+      {seesSeals && (
+        <SidePanel path="compliance/integrity" title={t('nav.seals')}>
+          <StoreIntegrity />
+        </SidePanel>
+      )}
+    </>
   );
 }

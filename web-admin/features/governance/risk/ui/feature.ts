@@ -12,6 +12,20 @@ export const risk: UiFeature = {
       about: 'about.risk',
       component: lazyPage(() => import('./risk-page.tsx')),
       roles: RISK_VIEWERS,
+      actions: [
+        { title: 'risk.lists', path: 'risk/lists' },
+        { title: 'risk.packs', path: 'risk/packs' },
+      ],
+    },
+    {
+      route: 'self-service-limits',
+      entry: 'settings',
+      group: 'assistant',
+      position: 35,
+      title: 'risk.limits',
+      about: 'about.selfServiceLimits',
+      component: lazyPage(() => import('./self-service-limits.tsx')),
+      roles: RISK_VIEWERS,
     },
   ],
 };

@@ -6,6 +6,7 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { IntegerField } from '#web-admin/ui/fields.tsx';
 import { PageForm } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
@@ -25,35 +26,37 @@ const GROUPS = [
   ],
 ] as const;
 
-export function SelfServiceLimitsForm(): ReactNode {
+export default function SelfServiceLimitsPage(): ReactNode {
   const t = useTexts();
   const mayEdit = useHasRole(...RISK_MANAGERS);
   const query = useApi('GET /api/risk/limits');
   return (
-    <QueryResult query={query}>
-      {(limits) => (
-        <PageForm<SelfServiceLimits>
-          name="selfServiceLimits"
-          initial={limits}
-          mayEdit={mayEdit}
-          version={limits.version}
-          save={(values, version) => callApi('POST /api/risk/limits', { body: { ...values, version } })}
-          reload={query.refetch}
-          savedText={t('riskLimits.saved')}
-        >
-          {GROUPS.map(([group, fields]) => (
-            <Fragment key={group}>
-              <h2>{t(`riskLimits.${group}`)}</h2>
-              <p className="hint">{t(`riskLimitsHelp.${group}`)}</p>
-              <Row gutter={16}>
-                {fields.map((field) => (
-                  <IntegerField key={field} span={8} name={field} label={t(`riskLimit.${field}`)} />
-                ))}
-              </Row>
-            </Fragment>
-          ))}
-        </PageForm>
-      )}
-    </QueryResult>
+    <Page title={t('risk.limits')}>
+      <QueryResult query={query}>
+        {(limits) => (
+          <PageForm<SelfServiceLimits>
+            name="selfServiceLimits"
+            initial={limits}
+            mayEdit={mayEdit}
+            version={limits.version}
+            save={(values, version) => callApi('POST /api/risk/limits', { body: { ...values, version } })}
+            reload={query.refetch}
+            savedText={t('riskLimits.saved')}
+          >
+            {GROUPS.map(([group, fields]) => (
+              <Fragment key={group}>
+                <h2>{t(`riskLimits.${group}`)}</h2>
+                <p className="hint">{t(`riskLimitsHelp.${group}`)}</p>
+                <Row gutter={16}>
+                  {fields.map((field) => (
+                    <IntegerField key={field} span={8} name={field} label={t(`riskLimit.${field}`)} />
+                  ))}
+                </Row>
+              </Fragment>
+            ))}
+          </PageForm>
+        )}
+      </QueryResult>
+    </Page>
   );
 }

@@ -14,8 +14,12 @@ export function ClinicsTodo(): ReactNode {
   if (data === undefined || !mayMap) return null;
   const { length } = data.unmapped;
   return isMapped(data) ? (
-    <Todo path="clinics" text={t('clinicMap.todo')} count={length} />
+    <Todo path="departments/his/clinics" text={t('clinicMap.todo')} count={length} />
   ) : (
-    <Todo path="clinics" text={t('clinicMap.todoFirst')} {...(length > 0 && { count: length })} />
+    <Todo
+      path="departments/his/clinics"
+      text={t('clinicMap.todoFirst')}
+      {...(length > 0 && { count: length })}
+    />
   );
 }

@@ -11,6 +11,7 @@ export const models: UiFeature = {
       entry: 'settings',
       group: 'assistant',
       position: 50,
+      needs: 'models',
       title: 'nav.models',
       about: 'about.models',
       component: lazyPage(() => import('./models-page.tsx')),

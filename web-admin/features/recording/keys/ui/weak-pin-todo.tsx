@@ -9,5 +9,5 @@ export function WeakPinTodo(): ReactNode {
     refetchInterval: TODO_REFRESH_MS,
     select: (all) => all.filter(({ hasWeakPin }) => hasWeakPin).length,
   });
-  return <QueryTodo path="keys" text={t('vault.weakPin')} query={query} />;
+  return <QueryTodo path="keys/vaults" text={t('vault.weakPin')} query={query} />;
 }

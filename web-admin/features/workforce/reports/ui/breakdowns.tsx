@@ -1,6 +1,6 @@
 /** A report's tables: by department, agent, channel and time, and the use of the trunks. */
-import { Card, Progress, Tabs } from 'antd';
-import type { ReactNode } from 'react';
+import { Card, Progress, Segmented } from 'antd';
+import { useState, type ReactNode } from 'react';
 import type { Drill, Report } from '#appliance/business/workforce/reports/schemas.ts';
 import { HOUR_MS } from '#cluster/base/durations.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
@@ -22,11 +22,8 @@ function conditionsOf(report: Report, breakdown: Breakdown, id: string): Partial
   return channel === undefined ? {} : { channel };
 }
 
-function BreakdownTable({
-  report,
-  drill,
-  breakdown,
-}: SectionProps & { readonly breakdown: Breakdown }): ReactNode {
+export function Breakdowns({ report, drill }: SectionProps): ReactNode {
+  const [breakdown, setBreakdown] = useState<Breakdown>('departments');
   const words = useWords();
   const { t } = words;
   const metricColumns = BREAKDOWNS[breakdown].map((metric): Column<Row> => ({
@@ -44,28 +41,26 @@ function BreakdownTable({
       (METRICS[metric].of(one.figures) ?? -1) - (METRICS[metric].of(other.figures) ?? -1),
   }));
   return (
-    <DataTable<Row>
-      rowKey="id"
-      rows={report[breakdown].filter(({ id }) => id !== '')}
-      columns={[
-        column(t(`reportColumn.${breakdown}`), ({ id }) => words.row(breakdown, id)),
-        ...metricColumns,
-      ]}
-      pageSize={31}
-    />
-  );
-}
-
-export function Breakdowns(props: SectionProps): ReactNode {
-  const { t } = useWords();
-  const items = (Object.keys(BREAKDOWNS) as Breakdown[]).map((breakdown) => ({
-    key: breakdown,
-    label: t(`reportBy.${breakdown}`),
-    children: <BreakdownTable {...props} breakdown={breakdown} />,
-  }));
-  return (
     <Card size="small">
-      <Tabs size="small" items={items} />
+      <Segmented
+        className="gap-below"
+        value={breakdown}
+        options={(Object.keys(BREAKDOWNS) as Breakdown[]).map((value) => ({
+          value,
+          label: t(`reportBy.${value}`),
+        }))}
+        onChange={setBreakdown}
+      />
+      <DataTable<Row>
+        key={breakdown}
+        rowKey="id"
+        rows={report[breakdown].filter(({ id }) => id !== '')}
+        columns={[
+          column(t(`reportColumn.${breakdown}`), ({ id }) => words.row(breakdown, id)),
+          ...metricColumns,
+        ]}
+        pageSize={31}
+      />
     </Card>
   );
 }

@@ -11,6 +11,7 @@ export const reports: UiFeature = {
       title: 'nav.contactReports',
       component: lazyPage(() => import('./reports-page.tsx')),
       roles: REPORT_READERS,
+      actions: [{ title: 'reportMail.title', path: 'reports/schedules' }],
     },
   ],
 };

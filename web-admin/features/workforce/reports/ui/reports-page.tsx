@@ -1,17 +1,17 @@
 /** Page for historical reports and their e-mail schedules. */
 import { DownloadOutlined } from '@ant-design/icons';
 import { keepPreviousData } from '@tanstack/react-query';
-import { Alert, Button, Dropdown, Empty, Spin, Tabs } from 'antd';
+import { Alert, Button, Dropdown, Empty, Spin } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { Filter, Format, Report } from '#appliance/business/workforce/reports/schemas.ts';
 import { lastDays } from '#cluster/base/calendar.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { download } from '#web-admin/ui/api.ts';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { Page } from '#web-admin/ui/layout.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
+import { SidePanelButton } from '#web-admin/ui/side-panel.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
 import { Breakdowns, Trunks } from './breakdowns.tsx';
@@ -66,7 +66,7 @@ function ReportBody({ report }: { readonly report: Report }): ReactNode {
   );
 }
 
-function ReportTab(): ReactNode {
+export default function ReportsPage(): ReactNode {
   const { t, language } = useWords();
   const { zone } = useSite().settings;
   const [days, setDays] = useState(() => lastDays(DEFAULT_DAYS, nodeNowMs(), zone));
@@ -89,6 +89,11 @@ function ReportTab(): ReactNode {
   }));
   return (
     <>
+      <PageHead title={t('nav.contactReports')}>
+        <SidePanelButton path="reports/schedules" title={t('reportMail.title')}>
+          <ScheduleList />
+        </SidePanelButton>
+      </PageHead>
       <div className="report-filters gap-below">
         <DaysPicker value={days} onChange={setDays} />
         {SELECTIONS.map((field) => (
@@ -111,19 +116,5 @@ function ReportTab(): ReactNode {
         <QueryResult query={query}>{(report) => <ReportBody report={report} />}</QueryResult>
       </Spin>
     </>
-  );
-}
-
-export default function ReportsPage(): ReactNode {
-  const t = useTexts();
-  return (
-    <Page title={t('nav.contactReports')}>
-      <Tabs
-        items={[
-          { key: 'report', label: t('reports.report'), children: <ReportTab /> },
-          { key: 'schedules', label: t('reportMail.title'), children: <ScheduleList /> },
-        ]}
-      />
-    </Page>
   );
 }

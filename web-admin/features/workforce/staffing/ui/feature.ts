@@ -33,15 +33,8 @@ export const staffing: UiFeature = {
       about: 'about.forecast',
       component: lazyPage(() => import('./forecast-page.tsx')),
       roles: PLANNERS,
-    },
-    {
-      route: 'suggestions',
-      entry: 'reports',
-      position: 45,
-      needs: 'forecast',
-      title: 'nav.suggestions',
-      component: lazyPage(() => import('./suggestions-page.tsx')),
-      roles: PLANNERS,
+      actions: [{ title: 'suggestions.title', path: 'forecast/suggestions' }],
+      redirects: { suggestions: 'forecast/suggestions' },
     },
   ],
 };

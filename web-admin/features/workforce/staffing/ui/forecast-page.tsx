@@ -8,6 +8,7 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { namedOptions } from '#web-admin/ui/options.ts';
+import { SidePanelButton } from '#web-admin/ui/side-panel.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { Figure } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
@@ -16,6 +17,7 @@ import { HISTORY_DAYS_MIN } from '#appliance/business/workforce/staffing/model/f
 import { datesOf, DAY_SLOTS, timeOf } from '#appliance/business/workforce/staffing/model/week.ts';
 import { numberText, durationText } from '#cluster/base/formats.ts';
 import { dayText, useWeek, WeekPicker } from './parts.tsx';
+import { Suggestions } from './suggestions.tsx';
 import { WeekChart } from './week-chart.tsx';
 import { isWhatIf, WhatIf, type Scenario } from './what-if.tsx';
 
@@ -169,6 +171,9 @@ export default function ForecastPage(): ReactNode {
             onChange={setDepartment}
           />
           <WeekPicker week={week} onChange={setWeek} />
+          <SidePanelButton path="forecast/suggestions" title={t('suggestions.title')}>
+            <Suggestions />
+          </SidePanelButton>
         </Space>
       </div>
       <QueryResult query={query}>

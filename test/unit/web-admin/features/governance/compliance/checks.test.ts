@@ -49,6 +49,7 @@ const CASES: readonly (readonly [Partial<SiteFacts>, string])[] = [
   [{ signingProvider: null }, ''],
   [{ retentionYears: { emergency: 50, outpatient: 14, inpatient: 50 } }, 'retention notMet'],
   [{ retentionYears: undefined, respondingVaults: 0 }, 'retention unknown, recordingKeys unknown'],
+  [{ alarms: [{ code: 'sealBroken', params: {} }] }, 'storeIntegrity notMet'],
   [{ audit: null }, 'logAge unknown, auditIntegrity unknown'],
   [{ audit: { ...audit, isComplete: false } }, 'logAge unknown, auditIntegrity unknown'],
   [

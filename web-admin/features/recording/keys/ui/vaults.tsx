@@ -1,4 +1,4 @@
-/** The Keys page: the key vaults, their encryption keys, and everyone's approval keys. */
+/** The key vaults and their encryption keys. */
 import { App, Button, Card, Dropdown, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { dayOf } from '#cluster/base/calendar.ts';
@@ -7,14 +7,12 @@ import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
-import { Page } from '#web-admin/ui/layout.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import type { VaultView } from '../schemas.ts';
-import { ApprovalKeyTable, PinningHelp } from './approval-key-table.tsx';
 import { CLASSES } from '../model/retention-classes.ts';
 
 type Key = VaultView['keys'][number];
@@ -151,13 +149,13 @@ function Vault({ vault, missingParts, done }: VaultProps): ReactNode {
   );
 }
 
-export default function KeysPage(): ReactNode {
+export function Vaults(): ReactNode {
   const t = useTexts();
   const vaults = useApi('GET /api/vaults', { refetchInterval: POLL_INTERVAL_MS });
   const backlog = useApi('GET /api/vaults/backlog', { refetchInterval: BACKLOG_INTERVAL_MS });
-  const approvalKeys = useApi('GET /api/approval-keys', { refetchInterval: POLL_INTERVAL_MS });
   return (
-    <Page title={t('nav.keys')} help={t('vault.help')}>
+    <>
+      <p className="hint">{t('vault.help')}</p>
       <QueryResult query={vaults}>
         {(all) =>
           all.map((vault) => (
@@ -170,17 +168,6 @@ export default function KeysPage(): ReactNode {
           ))
         }
       </QueryResult>
-      <Card size="small" title={t('approvalKey.title')}>
-        <p className="hint">{t('approvalKey.help')}</p>
-        <QueryResult query={approvalKeys}>
-          {(keys) => (
-            <>
-              <ApprovalKeyTable keys={keys} done={() => void approvalKeys.refetch()} />
-              <PinningHelp keys={keys} />
-            </>
-          )}
-        </QueryResult>
-      </Card>
-    </Page>
+    </>
   );
 }

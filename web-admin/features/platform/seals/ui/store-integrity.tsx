@@ -1,11 +1,10 @@
-/** The Store integrity page: sealed rows that were changed outside the panel. */
+/** Lists the sealed rows that were changed outside the panel. */
 import { Alert, Card } from 'antd';
 import type { ReactNode } from 'react';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
-import { Page } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
@@ -61,11 +60,12 @@ function Findings({
   );
 }
 
-export default function SealsPage(): ReactNode {
+export function StoreIntegrity(): ReactNode {
   const t = useTexts();
   const query = useApi('GET /api/seals', { refetchInterval: POLL_INTERVAL_MS });
   return (
-    <Page title={t('nav.seals')} help={t('seals.help')}>
+    <>
+      <p className="hint">{t('seals.help')}</p>
       <QueryResult query={query}>
         {({ nodes, silentNodes }) => (
           <>
@@ -76,6 +76,6 @@ export default function SealsPage(): ReactNode {
           </>
         )}
       </QueryResult>
-    </Page>
+    </>
   );
 }

@@ -120,7 +120,7 @@ function SuggestionCard({
   );
 }
 
-export default function SuggestionsPage(): ReactNode {
+export function Suggestions(): ReactNode {
   const t = useTexts();
   const mayApply = useHasRole(...OPERATOR_ROLES);
   const query = useApi('GET /api/routing/suggestions');
@@ -141,17 +141,15 @@ export default function SuggestionsPage(): ReactNode {
   };
   return (
     <>
-      <h1>
-        {t('suggestions.title')} {query.data?.isDemo === true ? <Tag>{t('staffing.demo')}</Tag> : null}
-      </h1>
       {notice}
       {applied === undefined ? null : (
         <Notice type="info" title={t('suggestions.applied', { version: applied })} />
       )}
       <QueryResult query={query}>
-        {({ calls, suggestions, routingVersion }) => (
+        {({ calls, suggestions, routingVersion, isDemo }) => (
           <>
             <p className="hint">
+              {isDemo && <Tag>{t('staffing.demo')}</Tag>}{' '}
               {t('suggestions.basis', { calls, days: EVIDENCE_DAYS })}{' '}
               {mayApply ? null : t('suggestions.askOperator')}
             </p>

@@ -1,4 +1,4 @@
-/** The page on which the clinics and wards of the HIS are given to departments. */
+/** Gives the clinics and wards of the HIS to departments. */
 import { Card, Empty, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { isMapped } from '#appliance/business/patients/access/model/clinic-scope.ts';
@@ -10,7 +10,6 @@ import { DialogButton } from '#web-admin/ui/buttons.tsx';
 import { SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame, PageForm } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { Page } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { namedOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
@@ -140,12 +139,13 @@ function MapEditor({
   );
 }
 
-export default function ClinicsPage(): ReactNode {
+export function ClinicMapEditor(): ReactNode {
   const t = useTexts();
   const query = useApi('GET /api/clinic-map');
   return (
-    <Page title={t('nav.clinics')} help={t('clinicMap.help')}>
+    <>
+      <p className="hint">{t('clinicMap.help')}</p>
       <QueryResult query={query}>{(map) => <MapEditor map={map} reload={query.refetch} />}</QueryResult>
-    </Page>
+    </>
   );
 }

@@ -1,11 +1,10 @@
-/** The Cryptography page: the site's profile, its algorithms, and the progress of the re-encryption. */
+/** The site's cryptographic profile, its algorithms, and the progress of the re-encryption. */
 import { Button, Card, Flex, Popconfirm, Progress, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { Page } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
@@ -163,12 +162,12 @@ function ReencryptionCard({ view, done }: Props): ReactNode {
   );
 }
 
-export default function ProfilePage(): ReactNode {
+export function Algorithms(): ReactNode {
   const t = useTexts();
   const query = useApi('GET /api/crypto-profile', { refetchInterval: POLL_INTERVAL_MS });
   const done = (): void => void query.refetch();
   return (
-    <Page title={t('nav.cryptoProfile')}>
+    <>
       <Notice type="info" title={t('cryptoProfile.help')} />
       <QueryResult query={query}>
         {(view) => (
@@ -178,6 +177,6 @@ export default function ProfilePage(): ReactNode {
           </>
         )}
       </QueryResult>
-    </Page>
+    </>
   );
 }

@@ -10,7 +10,6 @@ import { SubmitButton } from '#web-admin/ui/buttons.tsx';
 import { OptionalDaysPicker } from '#web-admin/ui/days-picker.tsx';
 import { Field, TextField } from '#web-admin/ui/fields.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { Page } from '#web-admin/ui/layout.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { getTexts } from '#web-admin/ui/page-texts.ts';
@@ -94,7 +93,7 @@ function Report({ asked, report }: Result): ReactNode {
   );
 }
 
-export default function AccessReportPage(): ReactNode {
+export function AccessReport(): ReactNode {
   const t = useTexts();
   const { zone } = useSite().settings;
   const [form] = Form.useForm<Values>();
@@ -109,7 +108,8 @@ export default function AccessReportPage(): ReactNode {
     );
   };
   return (
-    <Page title={t('accessReport.title')} help={t('accessReport.help')}>
+    <>
+      <p className="hint">{t('accessReport.help')}</p>
       <Form
         form={form}
         layout="inline"
@@ -126,6 +126,6 @@ export default function AccessReportPage(): ReactNode {
       {notice}
       {result && <Report asked={result.asked} report={result.report} />}
       <p className="hint gap-above">{t('accessReport.limits')}</p>
-    </Page>
+    </>
   );
 }

@@ -1,11 +1,11 @@
-/** The Site keys page: the keys in use, the request for a rotation, and its progress. */
+/** The site keys in use, the request for a rotation, and its progress. */
 import { Button, Card, Flex } from 'antd';
 import type { ReactNode } from 'react';
 import { saveFile } from '#web-admin/ui/api.ts';
 import { ApprovalRequest } from '#web-admin/ui/approval-request.tsx';
 import { DialogButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { FactList, Page } from '#web-admin/ui/layout.tsx';
+import { FactList } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
@@ -91,7 +91,7 @@ function KeysCard({ view, done }: Props): ReactNode {
   );
 }
 
-export default function SiteKeysPage(): ReactNode {
+export function SiteKeys(): ReactNode {
   const t = useTexts();
   const query = useApi('GET /api/site-keys', { refetchInterval: REFRESH_MS });
   const approvals = useApi('GET /api/approvals', { query: { limit: 50 }, refetchInterval: REFRESH_MS });
@@ -99,7 +99,7 @@ export default function SiteKeysPage(): ReactNode {
     for (const one of [query, approvals]) void one.refetch();
   };
   return (
-    <Page title={t('nav.siteKeys')}>
+    <>
       {approvals.data
         ?.filter(({ kind, state }) => kind === KIND && state === 'pending')
         .map((one) => (
@@ -120,6 +120,6 @@ export default function SiteKeysPage(): ReactNode {
           </>
         )}
       </QueryResult>
-    </Page>
+    </>
   );
 }
