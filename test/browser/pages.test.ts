@@ -357,7 +357,7 @@ spec('unreachable node', { deadlineMs: 60_000 }, (it) => {
     // The page's own retry may come before the click.
     const release = await holdBack(pages, '/api/accounts');
     await page.route('**/api/accounts', (route) => route.abort(), { times: 1 });
-    await pages.goTo('accounts');
+    await pages.goTo('people');
     const alert = page.getByRole('alert').filter({ hasText: 'NO_ANSWER' });
     await alert.getByRole('button').click();
     await waitFor('the request is repeated', () => requests > 1);
@@ -378,7 +378,7 @@ spec('unreachable node', { deadlineMs: 60_000 }, (it) => {
       times: 1,
     });
     await page.route('**/api/accounts', (route) => route.abort(), { times: 1 });
-    await pages.goTo('accounts');
+    await pages.goTo('people');
     const alert = page.getByRole('alert').filter({ hasText: error.code });
     await alert.waitFor();
     release();
