@@ -6,7 +6,7 @@ import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { en, zh } from '#test/support/panel/panel-texts.js';
-import { projectRoot } from '#test/support/project-files.js';
+import { projectRoot, readProjectFiles } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import { notYet, waitFor } from '#test/support/wait.js';
@@ -139,13 +139,12 @@ spec('the menu of a site that uses every feature', { deadlineMs: 240_000 }, (it,
       await logIn(STAFF, 'settings', language);
       await page.locator('.settings-rows a[href="#/surveys"]').waitFor();
       const rows = await page.locator('.settings-rows b').allInnerTexts();
-      const titles = (Object.keys(texts) as TextKey[]).filter((key) =>
-        /^nav\.|\.(\w*title|own|callers)$/i.test(key),
-      );
+      const titles = [...readProjectFiles()]
+        .filter(([path]) => path.endsWith('/ui/feature.ts'))
+        .flatMap(([, text]) => text.match(/(?<=title: ')[^']+/g) ?? []) as TextKey[];
       assert.ok(rows.length > 25);
       for (const row of rows) {
-        const keys = titles.filter((key) => texts[key] === row);
-        const key = keys.find((one) => one.startsWith('nav.')) ?? keys[0]!;
+        const key = titles.find((one) => texts[one] === row)!;
         for (const name of [zh[key], en[key]])
           assert.ok((await search(name)).slice(0, 3).includes(row), name);
       }
@@ -178,7 +177,7 @@ spec('a new site with only the core', { deadlineMs: 240_000 }, (it, before) => {
     pages.panel.answers.set('reloadSettings', {});
   });
 
-  it('has no tab of an unused feature', async () => {
+  it('has no tab of an unused feature, and no list that is empty without saying why', async () => {
     const { page } = pages;
     await logIn(['dutyManager', 'clinician'], 'settings', 'en');
     await page.getByText('Not set up').first().waitFor();
@@ -188,6 +187,17 @@ spec('a new site with only the core', { deadlineMs: 240_000 }, (it, before) => {
       tabs.filter((route) => OPTIONAL.includes(route)),
       [],
     );
+    const blank: string[] = [];
+    for (const route of new Set(tabs)) {
+      await pages.goTo(route);
+      // The pages of Site list the machines' own reports, which this panel lacks.
+      if ((await page.locator('.menu [aria-current=true]').getAttribute('title')) === 'Site') continue;
+      await page.locator('[role=main] h1').first().waitFor({ state: 'attached' });
+      await page.locator('.ant-skeleton, .ant-spin-spinning').first().waitFor({ state: 'hidden' });
+      const unexplained = page.locator('.ant-empty-description:visible', { hasText: /^No data$/ });
+      if ((await unexplained.count()) > 0) blank.push(route);
+    }
+    assert.equal(blank, []);
   });
 
   it('starts a role whose only work is an unused feature on Settings', async () => {
