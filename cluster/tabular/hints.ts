@@ -30,6 +30,10 @@ export const importHints = defineHints('import', {
     en: 'This column is required. Choose the column of your file that has it, or add one.',
     zh: '缺少此必填列。请指定文件中对应的列，或在文件中添加。',
   },
+  unclearColumn: {
+    en: 'What the column “{name}” holds is not certain. Choose its field, or leave it out.',
+    zh: '无法确定“{name}”列的含义。请选择对应项，或不导入该列。',
+  },
   repeatedColumn: {
     en: 'Several columns are imported as this one. Keep one of them.',
     zh: '有多列对应此项，请只保留一列。',

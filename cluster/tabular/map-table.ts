@@ -1,8 +1,9 @@
 /** Finds the sheet, the headings and the columns of a list, and checks every cell against a schema. Pure. */
 import type { Static, TObject } from 'typebox';
 import { fillHint } from '../base/text-table.js';
-import { foldKeyword, plainText } from '../base/written-text.js';
+import { plainText } from '../base/written-text.js';
 import { importHints } from './hints.js';
+import { headingMatcher } from './match-headings.js';
 import { cellReader, type FieldSchema, type ImportField } from './read-cell.js';
 import type { Table, TableRow } from './table.js';
 
@@ -13,6 +14,8 @@ export interface ListFormat<S extends TObject> {
   /** A property's description is the fix for a cell that does not match it. */
   readonly schema: S;
   readonly fields: ImportFields<S>;
+  /** Words for what a row is about, which a heading may add to a field's name: 员工 in 员工姓名. */
+  readonly subjects?: readonly string[];
   /** Default: 2,000. */
   readonly rowsMax?: number;
 }
@@ -30,13 +33,15 @@ interface Mapping {
   readonly sheet: number;
   /** 0 if the sheet has no headings. */
   readonly headingLine: number;
-  /** The field of each column, or an empty text for one that is left out. */
+  /** The field of each column, an empty text for one that is left out, or `?` for one that is still undecided. */
   readonly columns: readonly string[];
 }
 
 export interface Layout extends Mapping {
   readonly table: Table;
   readonly headings: readonly string[];
+  /** For each column, the fields among which the user has yet to choose. */
+  readonly candidates: readonly (readonly string[])[];
   /** The rows below the headings. */
   readonly entries: readonly TableRow[];
   /** The lines of totals and signatures, which are no entries. */
@@ -74,28 +79,6 @@ export function listFields<S extends TObject>({ schema, fields }: ListFormat<S>)
   }));
 }
 
-/** Returns a function that gives each heading its field. Of 手机号 and 电话, only the better name gets the field. */
-function headingMatcher(fields: ReturnType<typeof listFields>) {
-  const known = fields
-    .flatMap(({ key, title, aliases = [] }) =>
-      [key, title.zh, title.en, ...aliases].map((name, rank) => [foldKeyword(name), { key, rank }] as const),
-    )
-    .sort(([, a], [, b]) => b.rank - a.rank);
-  const names = new Map(known);
-  return (headings: readonly string[]): string[] => {
-    const found = headings.map((heading) => {
-      const text = plainText(heading.slice(0, 64));
-      // A remark, as in 手机号（必填）, is no part of the name, and neither is the 是否 of a question.
-      return names.get(foldKeyword(text)) ?? names.get(foldKeyword(text.replaceAll(/^是否|[(【\n].*/gs, '')));
-    });
-    return found.map((one) =>
-      one === undefined || found.some((other) => other?.key === one.key && other.rank < one.rank)
-        ? ''
-        : one.key,
-    );
-  };
-}
-
 /** Without a known heading, the first full row has the headings, unless a number in it shows that it is an entry. */
 function guessHeadingLine({ rows }: Table): number {
   const widths = rows.slice(0, HEADING_ROWS).map(({ cells }) => cells.filter((cell) => cell !== '').length);
@@ -108,7 +91,8 @@ export function decideLayout<S extends TObject>(
   format: ListFormat<S>,
   chosen: Partial<Mapping> = {},
 ): Layout {
-  const match = headingMatcher(listFields(format));
+  const matcher = headingMatcher(listFields(format), format.subjects);
+  const match = (cells: readonly string[]): string[] => matcher(cells).map(({ field }) => field);
   const [best] = tables
     .flatMap(({ rows }, sheet) =>
       rows
@@ -134,12 +118,18 @@ export function decideLayout<S extends TObject>(
   const below = table.rows.filter((row) => row.line > headingLine && isEntry(row));
   const totals = new Set(below.filter(isTotal));
   const entries = below.filter((row) => !totals.has(row));
+  const candidates = matcher(headings).map((one, at) => {
+    const isOpen = chosen.columns === undefined || chosen.columns[at] === '?';
+    const isFilled = entries.some(({ cells }) => (cells[at] ?? '') !== '');
+    return isOpen && isFilled ? one.candidates.filter((key) => !columns.includes(key)) : [];
+  });
   return {
     sheet,
     table,
     headingLine,
     headings,
     columns,
+    candidates,
     entries,
     totalLines: [...totals].map(({ line }) => line),
   };

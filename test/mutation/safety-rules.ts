@@ -130,6 +130,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/business/patients/tasks/model/results.ts',
       'cluster/rules/appointments/model/change-text.ts',
       'cluster/rules/appointments/model/visit-time.ts',
+      'cluster/tabular/match-headings.ts',
     ],
   },
   'opt-out': {

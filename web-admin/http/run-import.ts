@@ -8,7 +8,7 @@ import Type, { type Static, type TObject, type TSchema } from 'typebox';
 import { frozen, strict, text } from '#appliance/business/base/schemas.js';
 import { groupBy } from '#cluster/base/group-by.js';
 import { requestHints } from '#cluster/base/request-hints.js';
-import { splitHint } from '#cluster/base/text-table.js';
+import { fillHint, splitHint } from '#cluster/base/text-table.js';
 import { importHints } from '#cluster/tabular/hints.js';
 import {
   decideLayout,
@@ -62,7 +62,15 @@ const ImportPreview = frozen(
     totalLines: Type.Array(integer, {
       description: 'The lines of totals and signatures, which are left out.',
     }),
-    columns: Type.Array(Type.Object({ heading: string, field: string })),
+    columns: Type.Array(
+      Type.Object({
+        heading: string,
+        field: string,
+        candidates: Type.Array(string, {
+          description: 'The fields that an unclear heading may mean. Send `columns` to decide.',
+        }),
+      }),
+    ),
     rows: Type.Array(
       Type.Object({
         line: integer,
@@ -142,7 +150,12 @@ function mergeMissingColumns(problems: readonly Problem[], { columns }: Layout, 
 }
 
 async function check<S extends TObject>(layout: Layout, importer: Importer<S, unknown>) {
-  const problems: Problem[] = [];
+  const problems: Problem[] = layout.candidates.flatMap((keys, at) => {
+    const name = layout.headings[at]?.slice(0, SHOWN.characters) ?? '';
+    return keys.length === 0
+      ? []
+      : { line: 0, field: '', fix: fillHint(importHints.unclearColumn, { name }) };
+  });
   const rows = await mapRows(layout, importer, (line, field, fix) => problems.push({ line, field, fix }));
   // The plan does not see a bad cell, and would report it again as missing.
   const reported = new Set(problems.map(({ line, field }) => `${String(line)}:${field}`));
@@ -198,7 +211,11 @@ export async function runImport<S extends TObject, Result>(
     headingLine: layout.headingLine,
     hiddenRows: layout.table.hiddenRows,
     totalLines: layout.totalLines.slice(0, SHOWN.rows),
-    columns: columns.map((field, at) => ({ field, heading: show('', layout.headings[at]) })),
+    columns: columns.map((field, at) => ({
+      field,
+      heading: show('', layout.headings[at]),
+      candidates: layout.candidates[at] ?? [],
+    })),
     rows: entries.slice(0, SHOWN.rows).map(({ line, cells }) => ({
       line,
       action: actions.get(line) ?? 'invalid',

@@ -1,5 +1,5 @@
 /** What an import would do: its problems, and the rows under the field of each column. */
-import { Flex, Select, Tag } from 'antd';
+import { Button, Flex, Select, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import type { ImportPreview, ImportRequest } from '../http/run-import.ts';
 import { fixText, useI18n, useTexts } from './i18n.tsx';
@@ -96,7 +96,9 @@ export function Preview({ preview, isBusy, remap }: PreviewProps): ReactNode {
     ...fields.map(({ key, title }) => ({ value: key, label: title })),
   ];
   const assign = (at: number, chosen: string): void => {
-    const next = columns.map(({ field }) => (field === chosen ? '' : field));
+    const next = columns.map(({ field, candidates }) =>
+      candidates.length > 0 ? '?' : field === chosen ? '' : field,
+    );
     next[at] = chosen;
     remap({ sheet, headingLine, columns: next });
   };
@@ -104,6 +106,27 @@ export function Preview({ preview, isBusy, remap }: PreviewProps): ReactNode {
     field !== '' || heading !== '' || rows.some(({ cells }) => cells[at] !== '')
       ? { at, field, name: heading || t('import.columnNumber', { number: at + 1 }) }
       : [],
+  );
+  // The other problems may follow from an open question, so they wait for the answers.
+  const questions = columns.flatMap(({ heading, candidates }, at) =>
+    candidates.length === 0 ? (
+      []
+    ) : (
+      <Notice
+        key={at}
+        type="warning"
+        title={t('import.question', { name: heading })}
+        action={
+          <Flex gap={8}>
+            {[...candidates, ''].map((key) => (
+              <Button key={key} disabled={isBusy} onClick={() => assign(at, key)}>
+                {options.find(({ value }) => value === key)?.label}
+              </Button>
+            ))}
+          </Flex>
+        }
+      />
+    ),
   );
   const leftOut = filled.flatMap(({ field, name }) => (field === '' ? name : []));
   const warnings = [
@@ -113,7 +136,9 @@ export function Preview({ preview, isBusy, remap }: PreviewProps): ReactNode {
   ].flat();
   return (
     <>
-      {counts.problems > 0 ? (
+      {questions.length > 0 ? (
+        questions
+      ) : counts.problems > 0 ? (
         <Problems preview={preview} />
       ) : (
         <Notice
@@ -121,7 +146,7 @@ export function Preview({ preview, isBusy, remap }: PreviewProps): ReactNode {
           title={t(counts.add + counts.change > 0 ? 'import.plan' : 'import.nothingNew', counts)}
         />
       )}
-      {warnings.length > 0 && <Notice type="warning" title={warnings.join(' ')} />}
+      {questions.length === 0 && warnings.length > 0 && <Notice type="warning" title={warnings.join(' ')} />}
       <DataTable<Row>
         rowKey="line"
         rows={rows}
@@ -141,7 +166,7 @@ export function Preview({ preview, isBusy, remap }: PreviewProps): ReactNode {
                   aria-label={t('import.importAs', { name })}
                   disabled={isBusy}
                   popupMatchSelectWidth={false}
-                  value={field}
+                  value={columns[at]?.candidates.length === 0 ? field : null}
                   options={options}
                   onChange={(chosen) => assign(at, chosen)}
                 />

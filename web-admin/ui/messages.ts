@@ -228,6 +228,7 @@ export const shellMessages = {
   'import.column': { en: 'Column', zh: '列' },
   'import.columnNumber': { en: 'Column {number}', zh: '第 {number} 列' },
   'import.importAs': { en: 'Import {name} as', zh: '“{name}”导入为' },
+  'import.question': { en: 'What does the column “{name}” hold?', zh: '“{name}”列是哪一项？' },
   'import.leaveOut': { en: 'Leave out', zh: '不导入' },
   'import.leftOut': {
     en: 'Columns left out: {names}. To import one, choose its field below.',

@@ -84,6 +84,7 @@ const NUMBER_SHEET = {
     expiresOn: { title: messages['risk.lastDay'], aliases: ['有效期', '截止日期'], normalise: findDate },
     note: { title: messages['risk.note'], aliases: ['原因', '说明'], isVerbatim: true },
   },
+  subjects: ['来电', '主叫', '骚扰', '拦截', 'caller', 'blocked'],
   rowsMax: 100_000,
 };
 

@@ -43,6 +43,7 @@ export function importSheet(
   return runImport(call, {
     schema: ArticleRow,
     fields: FIELDS,
+    subjects: ['文章', '知识', '常见', '标准', '参考', 'article'],
     rowsMax: ARTICLE_LIMITS.fileArticles,
     async plan(rows, report) {
       const source = rows.map(({ line, value: { text, ...fields } }) => ({

@@ -52,7 +52,7 @@ export function phoneFields({ departments, numberPlan }: Directory) {
       isVerbatim: true,
     },
     departments: {
-      ...titled('Departments', '科室', '所属科室', '科室名称', '部门', '所属部门', 'department'),
+      ...titled('Departments', '科室', '所属科室', '科室名称', '部门', '所属部门', 'department', 'dept'),
       choices: departments,
     },
     mac: {
@@ -197,6 +197,7 @@ export const importRoutes = {
         {
           schema: PhoneInputSchema,
           fields: phoneFields(live.directory),
+          subjects: ['话机', '座机', '电话', '设备', '坐席', '办公', 'phone', 'desk', 'device'],
           list: 'phones',
           key: 'extension',
           commandOf: (phones) => ({ kind: 'addPhones', phones: phones.map(withVendor) }),
@@ -215,6 +216,7 @@ export const importRoutes = {
         {
           schema: TrunkInputSchema,
           fields: TRUNK_FIELDS,
+          subjects: ['中继', '线路', '运营商', 'trunk', 'carrier'],
           rowsMax: 64,
           list: 'trunks',
           key: 'id',

@@ -7,7 +7,7 @@ import { Slip } from '../../platform/accounts/schemas.js';
 import { applyPlans } from './apply-import.js';
 import type { Parts } from './feature.js';
 import { planImport, type PersonPlan } from './plan-import.js';
-import { personFields, PersonRow } from './sheet.js';
+import { PERSON_WORDS, personFields, PersonRow } from './sheet.js';
 
 /** Each new agent takes a PIN hash and a write to the store. */
 const ROWS_MAX = 200;
@@ -29,6 +29,7 @@ export const routes = {
         {
           schema: PersonRow,
           fields: personFields(directory),
+          subjects: PERSON_WORDS,
           rowsMax: ROWS_MAX,
           async plan(rows, report) {
             plans = await planImport({ parts, user: session.account, directory, report }, rows);

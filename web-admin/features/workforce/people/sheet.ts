@@ -25,6 +25,9 @@ export const PersonRow = Type.Object({
 });
 export type PersonRow = Static<typeof PersonRow>;
 
+export const PERSON_WORDS =
+  '员工 职工 人员 坐席 座席 客服 话务员 座机 话机 办公 电话 agent staff employee full desk phone'.split(' ');
+
 /** The skills that have a name in both languages, and those that the site already uses. */
 function listSkills({ agents, seats }: Directory) {
   const used = [...agents, ...seats].flatMap(({ skills }) => skills);
@@ -39,19 +42,19 @@ export function personFields(directory: Directory): ImportFields<typeof PersonRo
   return {
     agentId: {
       title: agentMessages['staff.id'],
-      aliases: ['坐席工号', '员工工号', '员工编号', '职工号', '员工号', '坐席号', 'Employee ID', 'ID'],
+      aliases: ['员工编号', '职工号', '员工号', '坐席号', 'Employee ID', 'ID'],
       isUnique: true,
     },
     displayName: {
       title: loginMessages['first.displayName'],
-      aliases: ['坐席姓名', '员工姓名', '名字', 'Name'],
+      aliases: ['名字', 'Name'],
     },
     departments,
     skills: { ...skills, choices: listSkills(directory) },
     username: { title: loginMessages['login.name'], aliases: ['账号', '登录名', '登录账号', 'Account'] },
     createsAccount: { title: messages['people.createsAccount'] },
     // Agents of different shifts share a phone. A staff list's "number" column is not an extension.
-    extension: { title: extension.title, aliases: ['分机', '分机号码', '常用分机', '内线', 'Ext'] },
+    extension: { title: extension.title, aliases: ['分机', '内线', 'Ext'] },
     mac: { ...mac, isUnique: false },
     vendor,
   };

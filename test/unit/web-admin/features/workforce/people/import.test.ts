@@ -65,6 +65,38 @@ spec('the import of agents', { deadlineMs: 60_000 }, (it) => {
     assert.is(agentOf('2001')!.seatId, undefined);
   });
 
+  it('finds the columns by the words in their headings', async (t) => {
+    const { panel, agentOf } = await openSite(t);
+    const operator = await Person.confirmed(panel, 'operations');
+    for (const [at, headings] of [
+      '工号,姓名,所在科室,座机分机',
+      '话务员工号,职工姓名,归属部门,办公分机号码',
+      'Staff ID,Full name,Dept.,Desk phone extension',
+    ].entries()) {
+      await upload(operator, `${headings}\n200${at},张三,总机,810${at}`);
+      const { departments, seatId } = agentOf(`200${at}`) ?? {};
+      assert.equal([departments, seatId], [['reception'], `seat-810${at}`], headings);
+    }
+  });
+
+  it('asks about each unclear heading, and imports nothing until all are answered', async (t) => {
+    const { panel, agentOf } = await openSite(t);
+    const operator = await Person.confirmed(panel, 'operations');
+    const sheet = '工号,姓名,科室,主管分机,待学技能,原账号\n2001,张三,总机,8101,英语,';
+    const answer = async (...answers: string[]) => {
+      const chosen = answers.length > 0 && { columns: ['agentId', 'displayName', 'departments', ...answers] };
+      const { preview } = await importFile(
+        (body) => operator.call('people/import', { ...body, ...chosen }),
+        sheet,
+      );
+      return [preview.columns.flatMap(({ candidates }) => candidates), agentOf('2001')?.skills];
+    };
+    assert.equal(await answer(), [['extension', 'skills'], undefined]);
+    assert.equal(await answer('', '?'), [['skills'], undefined]);
+    assert.equal(await answer('', 'skills'), [[], ['english']]);
+    assert.is(agentOf('2001')?.seatId, undefined);
+  });
+
   it('reports every conflict at once, and saves nothing', async (t) => {
     const { first, second, agentOf, accountOf } = await openImported(t);
     await first.change('2002', { isDisabled: true });
