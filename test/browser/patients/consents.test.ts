@@ -107,7 +107,6 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
     await button('Test the saved settings').waitFor();
     await openTab(1);
     await button('New template').click();
-    await fill('Template ID', 'remote');
     await choose('Load a version or a sample', 'remote consultation');
     await button('Save as a new version').click();
     await button('Authorisation of a remote consultation').waitFor();

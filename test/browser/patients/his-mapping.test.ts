@@ -73,7 +73,6 @@ spec('mapping a HIS in the panel', { deadlineMs: 120_000 }, (it, before) => {
     await pages.setLanguage('zh');
     await choose('新增接口', 'JSON 服务');
     await field('名称').fill('门诊系统');
-    await field('ID').fill('clinic');
     await field('接口地址（URL）').fill(url);
     await choose('新增服务', '按电话号码查询患者');
     await field('URL 路径和查询参数（可选）').fill('/patients?phone={{phone}}');
@@ -123,7 +122,6 @@ spec('mapping a HIS in the panel', { deadlineMs: 120_000 }, (it, before) => {
     await pages.setLanguage('en');
     await choose('Add interface', 'Pushed events');
     await field('Name').fill('Platform');
-    await field('ID').fill('platform');
     await field('Allowed senders').fill('10.20.0.5,');
     await field('Accept only TLS').click();
     await field("The sender's token").fill(PUSH_TOKEN);

@@ -24,15 +24,11 @@ const TEMPLATES = [
   'flu',
 ];
 
-async function addInterface(
-  ui: ChinesePage,
-  kind: string,
-  { id, name }: { id: string; name: string },
-): Promise<void> {
+async function addInterface(ui: ChinesePage, kind: string, { name }: { name: string }): Promise<void> {
   await ui.click('新增接口');
   await ui.page.getByRole('menuitem', { name: kind }).click();
   // The default would be too short on a busy machine.
-  await ui.fill({ 名称: name, ID: id, '超时（毫秒）': '10000' });
+  await ui.fill({ 名称: name, '超时（毫秒）': '10000' });
 }
 
 async function importAndSave(
@@ -110,7 +106,8 @@ export async function connectSms(ui: ChinesePage, url: string, approve: Approve)
     const count = await rows.count();
     await ui.click('添加模板');
     await rows.nth(count).waitFor();
-    await ui.fill({ 编号: id, 名称: name, 内容: text, 服务商模板代码: providerId });
+    if (['appointment-change', 'clinic-cancellation'].includes(id)) await ui.choose('用途', id);
+    await ui.fill({ 名称: name, 内容: text, 服务商模板代码: providerId });
   }
   await ui.saveWithApproval('/sms/settings', approve);
   await ui.see('5 秒内在所有节点生效');

@@ -134,7 +134,6 @@ export const messages = {
     zh: '此账号没有第二因素，请先在“设置”中添加通行密钥。只有演示账号可以直接签名。',
   },
   'consents.newTemplate': { en: 'New template', zh: '新建模板' },
-  'consents.templateId': { en: 'Template ID', zh: '模板编号' },
   'consents.kind': { en: 'Type', zh: '类型' },
   'consents.version': { en: 'Version', zh: '版本' },
   'consents.changed': { en: 'Changed', zh: '修改' },

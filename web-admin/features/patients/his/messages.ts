@@ -62,10 +62,6 @@ export const messages = {
     en: 'Waiting to be indexed: {count}, since {time}',
     zh: '待写入索引：{count}，最早 {time}',
   },
-  'interfaces.idTaken': {
-    en: 'Another interface has this ID. Choose a different one.',
-    zh: '该 ID 已被其他接口使用，请换一个。',
-  },
   'interfaces.secretStored': {
     en: 'Stored. Leave it empty to keep it, unless you change an address.',
     zh: '已保存。留空则沿用；修改地址后须重新填写。',

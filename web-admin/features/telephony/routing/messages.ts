@@ -150,12 +150,6 @@ export const messages = {
   'rule.new': { en: 'Add', zh: '新增' },
   'rule.change': { en: 'Edit rule', zh: '编辑规则' },
   'rule.keep': { en: 'Apply', zh: '应用' },
-  'rule.id': { en: 'ID', zh: '标识' },
-  'rule.idHelp': {
-    en: 'Lowercase letters, digits and hyphens, starting with a letter. Shown in call history.',
-    zh: '以小写字母开头，可含数字和“-”；将显示在通话记录中',
-  },
-  'rule.idTaken': { en: 'This ID is already in use', zh: '该标识已存在' },
   'rule.department': { en: 'Department', zh: '科室' },
   'rule.hours': { en: 'Opening hours', zh: '工作时间' },
   'rule.recording': { en: 'Call recording', zh: '通话录音' },

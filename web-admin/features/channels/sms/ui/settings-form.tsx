@@ -3,6 +3,13 @@ import { useQueryClient } from '@tanstack/react-query';
 import { Button, Form, Input, InputNumber, Row, Select, Space, Switch } from 'antd';
 import { useState, type ReactNode } from 'react';
 import {
+  CHANGE_TEMPLATE,
+  CODE_TEMPLATE,
+  LONG_CODE_TEMPLATE,
+  NOTICE_TEMPLATE,
+  TEXT_TEMPLATE,
+} from '#appliance/business/channels/sms/model/abilities.ts';
+import {
   isFetching,
   PROVIDERS,
   takesCallbacks,
@@ -10,6 +17,7 @@ import {
   type ProviderKind,
 } from '#appliance/business/channels/sms/model/providers.ts';
 import type { SmsSettingsView } from '#appliance/business/channels/sms/schemas.ts';
+import { nextId } from '#cluster/base/next-id.ts';
 import type { SmsSettings } from '#cluster/schema/sms.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -18,11 +26,12 @@ import {
   IntegerField,
   PasswordField,
   RadioField,
+  SelectField,
   SwitchField,
   TextField,
 } from '#web-admin/ui/fields.tsx';
 import { PageForm, withoutBlanks } from '#web-admin/ui/form-frame.tsx';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { CallbackToken } from './callback-token.tsx';
@@ -87,8 +96,23 @@ function GatewayFields({
   );
 }
 
-function Templates(): ReactNode {
+/** Wardline finds these templates by their IDs. */
+const OWN_TEMPLATES = [TEXT_TEMPLATE.id, CODE_TEMPLATE, LONG_CODE_TEMPLATE, CHANGE_TEMPLATE, NOTICE_TEMPLATE];
+
+function useTemplates(): SmsSettings['templates'] {
+  return Form.useWatch<SmsSettings['templates'] | undefined>('templates', { preserve: true }) ?? [];
+}
+
+function Templates({ saved }: { readonly saved: SmsSettings['templates'] }): ReactNode {
   const t = useTexts();
+  const templates = useTemplates();
+  // A campaign may still name a template that is being removed.
+  const newId = nextId('template', [...saved, ...templates]);
+  const usesOf = (id = newId) =>
+    [
+      { value: OWN_TEMPLATES.includes(id) ? newId : id, use: 'other' },
+      ...OWN_TEMPLATES.map((value) => ({ value, use: value })),
+    ].map(({ value, use }) => ({ value, label: `${codeText(t, 'smsTemplateUse', use)} (${value})` }));
   return (
     <Form.List name="templates">
       {(rows, { add, remove }) => (
@@ -97,10 +121,17 @@ function Templates(): ReactNode {
           <p className="hint">{t('sms.templateHelp', { example: '{date}' })}</p>
           {rows.map(({ key, name }) => (
             <Row key={key} gutter={16} align="middle">
-              {(['id', 'name', 'text', 'providerId'] as const).map((field) => (
+              <SelectField
+                span={5}
+                name={[name, 'id']}
+                label={t('smsTemplate.use')}
+                popupMatchSelectWidth={false}
+                options={usesOf(templates[name]?.id)}
+              />
+              {(['name', 'text', 'providerId'] as const).map((field) => (
                 <Field
                   key={field}
-                  span={{ id: 3, name: 6, text: 9, providerId: 4 }[field]}
+                  span={{ name: 5, text: 8, providerId: 4 }[field]}
                   name={[name, field]}
                   label={t(`smsTemplate.${field}`)}
                 >
@@ -110,7 +141,7 @@ function Templates(): ReactNode {
               <SmallButton onClick={() => remove(name)}>{t('sms.removeTemplate')}</SmallButton>
             </Row>
           ))}
-          <Button className="gap-below" onClick={() => add({})}>
+          <Button className="gap-below" onClick={() => add({ id: newId })}>
             {t('sms.addTemplate')}
           </Button>
         </>
@@ -121,6 +152,7 @@ function Templates(): ReactNode {
 
 function ReportPortal({ hasKey }: { readonly hasKey: boolean }): ReactNode {
   const t = useTexts();
+  const templates = useTemplates();
   return (
     <>
       <h2>{t('sms.portal')}</h2>
@@ -144,7 +176,13 @@ function ReportPortal({ hasKey }: { readonly hasKey: boolean }): ReactNode {
           label={t('sms.portalMinutes')}
           placeholder="30"
         />
-        <TextField span={4} name={['reportPortal', 'templateId']} label={t('sms.portalTemplate')} />
+        <SelectField
+          span={4}
+          name={['reportPortal', 'templateId']}
+          label={t('sms.portalTemplate')}
+          allowClear
+          options={templates.map(({ id, name }) => ({ value: id, label: name }))}
+        />
       </Row>
     </>
   );
@@ -208,7 +246,7 @@ export function SettingsForm({ view }: { readonly view: SmsSettingsView }): Reac
             {LIST}
           </Field>
         </Row>
-        <Templates />
+        <Templates saved={view.settings.templates} />
         <ReportPortal hasKey={view.hasPortalKey === true} />
       </PageForm>
       <TestDialog view={view} isWriting={isTesting} close={() => setTesting(false)} />

@@ -13,8 +13,6 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { useSaveLive } from '../../../platform/config-versions/ui/use-live-change.ts';
 import { listAffected, withOneCalendar } from '../../../telephony/calendar/model/edit-calendar.ts';
 import {
-  completeRow,
-  nextId,
   putRow,
   removeRow,
   timesText,
@@ -49,9 +47,7 @@ export function NumbersSection({ setup, department: { id }, mayEdit, save }: Sec
       section="numbers"
       routing={routing}
       at={at}
-      {...(at === undefined && {
-        preset: completeRow('numbers', { id: nextId(routing, 'numbers'), departmentId: id }),
-      })}
+      {...(at === undefined && { preset: { departmentId: id } })}
       problems={[]}
       isLive
       put={(row) => save(withEmergencyKey(putRow(routing, 'numbers', at, row)))}

@@ -1,5 +1,5 @@
 /** Form fields for the settings: durations in seconds, and code lists. */
-import { InputNumber, Select } from 'antd';
+import { Form, InputNumber, Select } from 'antd';
 import type { ReactNode } from 'react';
 import { Field, SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { LIMITS, type Limited } from '../model/settings-limits.ts';
@@ -48,8 +48,11 @@ const CODE = /^\d{1,16}$/;
 /** Editor for the codes that agents dial or select on the seat page. */
 export function CodeList({ name }: { readonly name: 'notReadyReasons' | 'dispositions' }): ReactNode {
   const t = useTexts();
+  const rows = Form.useWatch<{ code: string }[] | undefined>(name, { preserve: true }) ?? [];
+  let code = 1;
+  while (rows.some((row) => Number(row.code) === code)) code += 1;
   return (
-    <FormRows name={name} add="settings.addCode" fresh={{}}>
+    <FormRows name={name} add="settings.addCode" fresh={{ code: String(code) }}>
       {(at) => (
         <>
           <TextField

@@ -4,6 +4,7 @@ import { Button, Col, Form, Row, Select } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { CONSENT_OFFICERS } from '#appliance/business/patients/consents/model/roles.ts';
 import type { ConsentTemplate, TemplateChange } from '#appliance/business/patients/consents/schemas.ts';
+import { nextId } from '#cluster/base/next-id.ts';
 import { CONSENT_KINDS } from '#cluster/schema/consent-types.ts';
 import type { ConsentText } from '#cluster/schema/consents.ts';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -30,7 +31,8 @@ function Editor({
   const [form] = Form.useForm<TemplateChange>();
   const mayChange = useHasRole(...CONSENT_OFFICERS);
   const known = edited === 'new' ? undefined : edited;
-  const id = known?.id ?? '';
+  const { data } = useTemplates();
+  const id = known?.id ?? nextId('consent', data?.templates ?? []);
   const { data: versions = [] } = useApi('GET /api/consent-templates/:id', {
     params: { id },
     enabled: known !== undefined,
@@ -52,7 +54,7 @@ function Editor({
   };
   const save = (values: TemplateChange): Promise<unknown> =>
     mayChange
-      ? callApi('POST /api/consent-templates', { body: { ...values, version: known?.version ?? 0 } })
+      ? callApi('POST /api/consent-templates', { body: { ...values, id, version: known?.version ?? 0 } })
       : Promise.resolve();
   return (
     <FormFrame<TemplateChange>
@@ -65,15 +67,14 @@ function Editor({
       close={close}
     >
       <Row gutter={16}>
-        <TextField span={6} name="id" label={t('consents.templateId')} readOnly={known !== undefined} />
         <SelectField
-          span={6}
+          span={9}
           name="kind"
           label={t('consents.kind')}
           disabled={!mayChange}
           options={codeOptions(t, 'consentKind', CONSENT_KINDS)}
         />
-        <Col span={9}>
+        <Col span={12}>
           <Form.Item label={t('consents.load')} htmlFor="template-source">
             <Select<number>
               id="template-source"

@@ -21,7 +21,8 @@ export interface Editing {
   /** The version of the list when the dialog was opened. */
   readonly version: number;
   /** Saving one of these IDs would replace another interface. */
-  readonly takenIds: readonly string[];
+  /** Generated for a new interface. */
+  readonly id: string;
 }
 
 const ALL_USES: readonly InterfaceUse[] = [
@@ -117,7 +118,7 @@ export function InterfaceForm({
   kind,
   saved,
   version,
-  takenIds,
+  id,
   close,
 }: Editing & { readonly close: () => void }): ReactNode {
   const t = useTexts();
@@ -132,14 +133,12 @@ export function InterfaceForm({
       setResults,
     );
   };
-  const checkId = (_: unknown, id = ''): Promise<void> =>
-    takenIds.includes(id.trim()) ? Promise.reject(new Error(t('interfaces.idTaken'))) : Promise.resolve();
   return (
     <FormFrame<FormValues>
       title={`${saved?.config.name ?? t('interfaces.add')} · ${t(`interfaceKind.${kind}`)}`}
       width={880}
       form={form}
-      initial={initialValuesOf(kind, saved?.config)}
+      initial={{ ...initialValuesOf(kind, saved?.config), id }}
       send={(values) =>
         callApi('POST /api/his/interfaces', { body: { config: configOf(kind, values), version } })
       }
@@ -153,13 +152,8 @@ export function InterfaceForm({
       <StoredSecrets value={saved?.secretNames ?? []}>
         <div className="form-grid">
           <ConfigField name="name" />
-          <TextField
-            name="id"
-            label={t('interfaceField.id')}
-            rules={[{ validator: checkId }]}
-            disabled={saved !== undefined}
-            placeholder="his"
-          />
+          {/* A program that loads files names the interface by its ID. */}
+          <TextField name="id" label={t('interfaceField.id')} disabled />
           {kind === 'push' ? null : (
             <ConfigField name="uses">
               <Select mode="multiple" options={codeOptions(t, 'interfaceUse', USES[kind])} />

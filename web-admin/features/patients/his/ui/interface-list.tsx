@@ -8,6 +8,7 @@ import type { InterfaceKind } from '#cluster/schema/interfaces.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { nextId } from '#cluster/base/next-id.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
@@ -199,11 +200,14 @@ export function InterfaceList(props: {
     void query.refetch();
   };
   const { version = 0, interfaces = [] } = query.data ?? {};
-  const takenIds = interfaces.map(({ config }) => config.id);
+  const id = nextId(
+    'his',
+    interfaces.map(({ config }) => config),
+  );
   const items = KINDS.map((kind) => ({
     key: kind,
     label: t(`interfaceKind.${kind}`),
-    onClick: () => setEditing({ kind, version, takenIds }),
+    onClick: () => setEditing({ kind, version, id }),
   }));
   return (
     <>
@@ -222,7 +226,7 @@ export function InterfaceList(props: {
               saved={saved}
               version={version}
               nodes={nodes}
-              edit={() => setEditing({ kind: saved.config.kind, saved, version, takenIds: [] })}
+              edit={() => setEditing({ kind: saved.config.kind, saved, version, id: saved.config.id })}
               reload={reload}
             />
           ))

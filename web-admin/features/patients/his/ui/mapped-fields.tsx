@@ -1,6 +1,7 @@
 /** The connection fields of each kind of mapped interface. */
 import { Form, Input, InputNumber, Select, Switch } from 'antd';
 import type { ReactNode } from 'react';
+import { nextId } from '#cluster/base/next-id.ts';
 import { REPLY_PLACEHOLDERS } from '#cluster/schema/his-catalogue.ts';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
@@ -144,6 +145,10 @@ export function PushFields(): ReactNode {
 
 export function HttpFields(): ReactNode {
   const t = useTexts();
+  const id = nextId(
+    'request',
+    Form.useWatch<{ id: string }[] | undefined>('requests', { preserve: true }) ?? [],
+  );
   return (
     <>
       <div className="form-grid">
@@ -155,7 +160,11 @@ export function HttpFields(): ReactNode {
       <Operations kind="http" syntax="json" />
       <h2 className="form-heading">{t('interfaces.requests')}</h2>
       <p className="hint">{t('interfaces.requestsHelp')}</p>
-      <FormRows name="requests" add="interfaces.addRequest" fresh={{ method: 'GET', needsIdentity: true }}>
+      <FormRows
+        name="requests"
+        add="interfaces.addRequest"
+        fresh={{ id, method: 'GET', needsIdentity: true }}
+      >
         {(index) => {
           const row = ['requests', index] as const;
           return (

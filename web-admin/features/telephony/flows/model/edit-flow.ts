@@ -1,4 +1,5 @@
 /** Edits of a flows draft. Pure. A draft may be incomplete; validation reports what is missing. */
+import { nextId } from '#cluster/base/next-id.js';
 import { exitsOf } from '#cluster/rules/flows/model/flow-steps.js';
 import type { Flow, Flows, FlowStep, StepOf } from '#cluster/rules/flows/model/flow-types.js';
 
@@ -30,14 +31,6 @@ const NEW_STEPS: { readonly [Kind in StepKind]: Omit<StepOf<Kind>, 'id' | 'kind'
   voicemail: { say: [{ kind: 'prompt', prompt: 'voicemail' }], lengthMsMax: 120_000 },
   hangUp: { say: [] },
 };
-
-/** Returns `prefix-N` with the next number after the highest one in use. */
-function nextId(prefix: string, taken: readonly { readonly id: string }[]): string {
-  const numbers = taken.map(({ id }) =>
-    id.startsWith(`${prefix}-`) ? Number(id.slice(prefix.length + 1)) : 0,
-  );
-  return `${prefix}-${String(Math.max(0, ...numbers.filter(Number.isInteger)) + 1)}`;
-}
 
 export function findStep(flow: Flow, stepId: string | undefined): FlowStep | undefined {
   return flow.steps.find(({ id }) => id === stepId);

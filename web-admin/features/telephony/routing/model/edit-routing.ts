@@ -1,5 +1,6 @@
 /** Row-by-row edits of a routing draft in the panel. Pure. */
 import { isObject, type Fields } from '#cluster/base/json.js';
+import { nextId } from '#cluster/base/next-id.js';
 import { RESERVED_KEYS } from '#cluster/rules/flows/model/flow-steps.js';
 import type { Routing } from '#cluster/schema/routing.js';
 import { partsOf } from '#web-admin/http/model/field-path.js';
@@ -75,12 +76,8 @@ export function readRouting(config: unknown): Routing | undefined {
 }
 
 /** Returns an unused ID for a new rule. */
-export function nextId(routing: Routing, section: Section): string {
-  const taken = new Set(routing[section].map(({ id }) => id));
-  const idOf = (number: number): string => `${ID_PREFIXES[section]}-${String(number)}`;
-  let number = 1;
-  while (taken.has(idOf(number))) number += 1;
-  return idOf(number);
+export function nextRuleId(routing: Routing, section: Section): string {
+  return nextId(ID_PREFIXES[section], routing[section]);
 }
 
 /**
@@ -99,7 +96,7 @@ export function withEmergencyKey(routing: Routing): Routing {
   const hasKey = routing.dtmf.some((rule) => rule.key === key && rule.departmentId === undefined);
   if (hasKey || routing.numbers.every(({ flowId }) => flowId === undefined)) return routing;
   return putRow(routing, 'dtmf', undefined, {
-    id: nextId(routing, 'dtmf'),
+    id: nextRuleId(routing, 'dtmf'),
     key,
     action: { kind: 'emergency' },
   });

@@ -1,5 +1,5 @@
 /** Dialog for editing one rule. The routing page puts it into the draft, and a department's page activates it. */
-import { Button, Form, Input, InputNumber, Select } from 'antd';
+import { Button, Form, InputNumber, Select } from 'antd';
 import { useEffect, type ReactNode } from 'react';
 import type { Routing } from '#cluster/schema/routing.ts';
 import {
@@ -13,7 +13,13 @@ import {
 } from '#web-admin/ui/fields.tsx';
 import { namedOptions } from '#web-admin/ui/options.ts';
 import { readPhraseValues, toPhraseValues } from '../model/edit-phrases.ts';
-import { completeRow, nextId, type Row, type RowProblem, type RuleSection } from '../model/edit-routing.ts';
+import {
+  completeRow,
+  nextRuleId,
+  type Row,
+  type RowProblem,
+  type RuleSection,
+} from '../model/edit-routing.ts';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { fixText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
@@ -25,7 +31,6 @@ import { useFlowNames } from './flow-name.tsx';
 
 /** Mirrors the schema (cluster/schema/routing.ts), so that most mistakes are shown while typing. */
 const NUMBER = /^(\+\d{3,15}|\+\d{1,14}\*|\d{2,15}|\d{1,14}\*|\+?\*)$/;
-const ID = /^[a-z][a-z0-9-]{0,31}$/;
 
 type Values = Readonly<Record<string, unknown>>;
 
@@ -292,13 +297,12 @@ export function RuleForm(props: {
   const { t, language } = useI18n();
   const [form] = Form.useForm<Values>();
   const row: Row | undefined = at === undefined ? undefined : routing[section][at];
-  const others = (values: readonly string[]): ReadonlySet<string> =>
-    new Set(values.filter((_, index) => index !== at));
-  const ids = others(routing[section].map(({ id }) => id));
+  const taken = new Set(numbersOf(routing, section).filter((_, index) => index !== at));
   const [toForm, toRow] = section === 'keywords' ? [toPhraseValues, readPhraseValues] : [];
   const removal = useAction();
   const removeRule = (): void => removal.send(() => Promise.resolve(remove()), close);
-  const initial = preset ?? row ?? { id: nextId(routing, section), ...NEW_ROWS[section] };
+  const initial = { ...(row ?? NEW_ROWS[section]), ...preset };
+  const id = row?.id ?? preset?.['id'] ?? nextRuleId(routing, section);
   useEffect(() => {
     form.setFields(
       problems.map(({ name, ...fix }) => ({
@@ -314,7 +318,7 @@ export function RuleForm(props: {
       form={form}
       initial={toForm?.(initial) ?? initial}
       width={section === 'keywords' ? 880 : 520}
-      send={(values) => Promise.resolve(put(completeRow(section, toRow?.(values) ?? values)))}
+      send={(values) => Promise.resolve(put(completeRow(section, { ...(toRow?.(values) ?? values), id })))}
       close={close}
       saveText={t(isLive ? 'rollout.save' : 'rule.keep')}
       extra={
@@ -334,21 +338,7 @@ export function RuleForm(props: {
         )
       }
     >
-      <Fields section={section} routing={routing} taken={others(numbersOf(routing, section))} />
-      <Field
-        name="id"
-        label={t('rule.id')}
-        extra={t('rule.idHelp')}
-        rules={[
-          { required: true, pattern: ID, message: t('rule.idHelp') },
-          {
-            validator: (_, value: string) =>
-              ids.has(value) ? Promise.reject(new Error(t('rule.idTaken'))) : Promise.resolve(),
-          },
-        ]}
-      >
-        <Input maxLength={32} autoComplete="off" />
-      </Field>
+      <Fields section={section} routing={routing} taken={taken} />
     </FormFrame>
   );
 }

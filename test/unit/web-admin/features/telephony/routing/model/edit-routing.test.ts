@@ -3,7 +3,7 @@ import { parseSite } from '#firmware-config/load/parse-site.js';
 import {
   completeRow,
   findRowProblems,
-  nextId,
+  nextRuleId,
   problemsAfter,
   putRow,
   readRouting,
@@ -35,8 +35,8 @@ spec('routing row edits', (it) => {
 
   it('generate a unique row ID', () => {
     const row = { id: 'number-1', number: '+861065120000', departmentId: 'reception' };
-    assert.is(nextId(routing, 'numbers'), 'number-1');
-    assert.is(nextId(putRow(routing, 'numbers', undefined, row), 'numbers'), 'number-2');
+    assert.is(nextRuleId(routing, 'numbers'), 'number-1');
+    assert.is(nextRuleId(putRow(routing, 'numbers', undefined, row), 'numbers'), 'number-2');
   });
 
   it('map validation problems to their row and field', () => {
