@@ -150,11 +150,11 @@ const LAYER_FOLDERS = {
 const PURE = '^(appliance|cluster|web-admin)/.*/model/';
 /** Pure modules that models share with the configuration and the store, which may import no model. */
 const PURE_RULES =
-  '^(cluster/schema/(diagnosis|his-catalogue|start-check)|firmware-config/derive/digit-rules)[.]ts$';
+  '^(cluster/schema/(diagnosis|his-catalogue|start-check)|firmware-config/(derive/digit-rules|schema/default-outbound))[.]ts$';
 const BROWSER = '^web-admin/(ui|features/[^/]+/[^/]+/ui)/';
 /** The modules of cluster/base that need nothing from Node.js. */
 const BROWSER_BASE =
-  '^cluster/base/(bytes-text|calendar|hospital-calendar|decode-text|durations|formats|json|lists|masks|next-id|request-hints|text-table|trunk-name|vault-pin)[.]ts$';
+  '^cluster/base/(bytes-text|calendar|hospital-calendar|decode-text|durations|formats|json|lists|masks|next-id|request-hints|telephone-number|text-table|trunk-name|vault-pin)[.]ts$';
 const MESSAGES = '^web-admin/features/[^/]+/[^/]+/messages[.]ts$';
 /** The panel takes the status and the texts of an error from its catalogue, whichever process raises it. */
 const CATALOGUES = '[/-]errors[.]ts$';

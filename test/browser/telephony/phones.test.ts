@@ -126,6 +126,10 @@ spec('the Phones page of a new site', { deadlineMs: 120_000 }, (it) => {
       await page.getByRole('switch', { name: 'Dedicated line' }).click();
       await fill?.();
       await save();
+      await page
+        .getByRole('dialog', { name: 'Test the line' })
+        .getByRole('button', { name: 'Close' })
+        .click();
       await page.getByRole('dialog').waitFor({ state: 'hidden' });
     };
     await switchLine(async () => {
@@ -169,10 +173,10 @@ spec('the trunk form', { deadlineMs: 120_000 }, (it) => {
     };
     const save = async (): Promise<void> => {
       await dialog.getByRole('button', { name: /保\s*存/ }).click();
+      await page.getByRole('dialog', { name: '测试线路' }).locator('.ant-modal-close').click();
       await dialog.waitFor({ state: 'detached' });
     };
     const typed = {
-      id: 'ims',
       host: '10.77.0.20',
       user: '+861065129000',
       domain: 'ims.carrier.example',

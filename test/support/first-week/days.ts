@@ -93,13 +93,13 @@ export const steps: Steps = {
   'passes the test of both lines': async ({ operator }) => {
     await testLine(operator, 'main', 7);
     // The gateway has no registration.
-    await testLine(operator, 'e1', 6);
+    await testLine(operator, 'trunk-1', 6);
   },
 
   'passes the go-live check of its trunks and its emergency path': async ({ operator, logInAtPhone }) => {
     await logInAtPhone(NIGHT_AGENT);
     await operator.open('trunks');
-    for (const trunk of ['main', 'e1']) {
+    for (const trunk of ['main', 'trunk-1']) {
       const row = operator.page.locator(`tr[data-row-key$=" ${trunk}"]`);
       const hasPassed = async () => {
         await operator.click('立即拨测', row);

@@ -72,6 +72,14 @@ async function enterCommonTrunkFields(user: StaffMember): Promise<void> {
   await user.fill({ 本地手机号段: IMS.localMobilePrefixes.join(' ') });
 }
 
+/** Its result does not count, because the line may still be coming up. */
+async function closeLineTest(user: StaffMember): Promise<void> {
+  const dialog = user.page.getByRole('dialog', { name: '测试线路' });
+  await dialog.locator('[role=listitem], .ant-alert-error').first().waitFor({ timeout: 160_000 });
+  await dialog.locator('.ant-modal-close').click();
+  await user.closed();
+}
+
 export const steps: Steps = {
   'sets up the first server': async (hospital, t) => {
     const { serviceAddress, timeServer } = ANSWERS;
@@ -147,7 +155,8 @@ export const steps: Steps = {
     await operator.choose('转接呼叫的主叫号码', 'Diversion');
     await operator.choose('号码格式', '国内格式');
     await operator.field('外地手机加 0').check();
-    await operator.submit();
+    await operator.click('保存');
+    await closeLineTest(operator);
     await operator.see('持有地址');
   },
 
@@ -155,12 +164,11 @@ export const steps: Steps = {
     await operator.open('trunks');
     await operator.click('新增中继');
     await operator.page.getByText('E1 网关', { exact: true }).click();
-    await operator.fill(byName({ id: 'e1', host: CARRIER_ADDRESS, callerId: IMS.callerId }));
-    await operator.field('#allowedSources').pressSequentially(`${CARRIER_ADDRESS},`);
-    await operator.field('#allowedSources').blur();
+    await operator.fill(byName({ host: CARRIER_ADDRESS, callerId: IMS.callerId }));
     await enterCommonTrunkFields(operator);
     await operator.choose('#backupFor', 'main');
     await operator.saveWithApproval('/trunks', manager.approve);
+    await closeLineTest(operator);
     await operator.see(`${CARRIER_ADDRESS}:5060`);
   },
 

@@ -1,6 +1,7 @@
 /** The form for adding or editing a trunk. */
 import { Collapse, Form, Radio } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { nextId } from '#cluster/base/next-id.ts';
 import type { TrunkInput } from '#cluster/schema/devices.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -21,8 +22,10 @@ import { NetworkSelect } from '../../phones/ui/network-select.tsx';
 import { useSaving, withoutEmpty, type Trunk } from '../../phones/ui/use-devices.ts';
 import { LineFields, useCallNodes } from './line-fields.tsx';
 import { DigitFields } from './digit-fields.tsx';
+import { deriveCallerId, deriveSources } from '../model/complete-trunk.ts';
 import { TRUNK_PRESETS } from '../model/presets.ts';
 import { CallerIdFields } from './caller-id-fields.tsx';
+import { TrunkCheck } from './trunk-check.tsx';
 
 const NEW_TRUNK: Partial<TrunkInput> = {
   kind: 'static',
@@ -64,6 +67,7 @@ function Presets({ setHasLine }: { readonly setHasLine: (hasLine: boolean) => vo
 function CarrierFields({ hasPassword }: { readonly hasPassword: boolean }): ReactNode {
   const t = useTexts();
   const usesSrv = Form.useWatch<boolean | undefined>('usesSrv') === true;
+  const [source] = deriveSources(Form.useWatch<string | undefined>('host'));
   return (
     <>
       <div className="form-row">
@@ -71,8 +75,13 @@ function CarrierFields({ hasPassword }: { readonly hasPassword: boolean }): Reac
         <IntegerField name="port" label={t('settings.port')} min={1} max={65_535} disabled={usesSrv} />
         <SelectField name="transport" label={t('trunk.transport')} options={upperCase('udp', 'tcp', 'tls')} />
       </div>
-      <Field name="allowedSources" label={t('trunk.sources')} extra={t('trunk.sourcesHelp')} required>
-        <NetworkSelect />
+      <Field
+        name="allowedSources"
+        label={t('trunk.sources')}
+        extra={t('trunk.sourcesHelp')}
+        required={source === undefined}
+      >
+        <NetworkSelect placeholder={source && t('trunk.ifEmpty', { value: source })} />
       </Field>
       <div className="form-row">
         <TextField name="user" label={t('trunk.user')} extra={t('trunk.userHelp')} autoComplete="off" />
@@ -92,6 +101,24 @@ function CarrierFields({ hasPassword }: { readonly hasPassword: boolean }): Reac
         />
       </div>
     </>
+  );
+}
+
+function CallerIdField(): ReactNode {
+  const t = useTexts();
+  const value = deriveCallerId(
+    { user: Form.useWatch<string | undefined>('user') },
+    useSite().directory.numberPlan,
+  );
+  return (
+    <TextField
+      name="callerId"
+      label={t('trunk.callerId')}
+      required={value === undefined}
+      inputMode="tel"
+      autoComplete="off"
+      placeholder={value === undefined ? '010 6512 9000' : t('trunk.ifEmpty', { value })}
+    />
   );
 }
 
@@ -134,7 +161,13 @@ function MoreFields({ id }: { readonly id: string | undefined }): ReactNode {
   );
 }
 
-function RemoveButton({ id, onClose }: { readonly id: string; readonly onClose: () => void }): ReactNode {
+function RemoveButton({
+  trunk: { id, name = id },
+  onClose,
+}: {
+  readonly trunk: Trunk;
+  readonly onClose: () => void;
+}): ReactNode {
   const t = useTexts();
   const saving = useSaving();
   const { isBusy, notice, send } = useSubmission();
@@ -149,14 +182,20 @@ function RemoveButton({ id, onClose }: { readonly id: string; readonly onClose: 
         loading={isBusy}
         className="left-act"
         label={t('common.delete')}
-        question={t('staff.removeSure', { name: id })}
+        question={t('staff.removeSure', { name })}
         onConfirm={remove}
       />
     </>
   );
 }
 
-/** Edits `trunk`, or adds one if none is given. */
+/** Sources that were derived are left empty, so that they follow a new address. */
+function initialOf(trunk: Trunk): object {
+  const isDerived = trunk.allowedSources.join() === trunk.host;
+  return isDerived ? { ...trunk, allowedSources: [] } : trunk;
+}
+
+/** Edits `trunk`, or adds one if none is given. Once it is saved, its line is tested. */
 export function TrunkForm(props: {
   readonly trunk?: Trunk | undefined;
   readonly onClose: () => void;
@@ -165,16 +204,25 @@ export function TrunkForm(props: {
   const t = useTexts();
   const saving = useSaving();
   const [hasLine, setHasLine] = useState(trunk?.line !== undefined);
-  const send = (values: TrunkInput): Promise<unknown> => {
-    const { id, ...body } = withoutEmpty({
-      ...values,
-      ...(values.line && { line: withoutEmpty(values.line) }),
-    });
-    return saving(
+  const { trunks, numberPlan } = useSite().directory;
+  const [savedId, setSavedId] = useState<string>();
+  if (savedId !== undefined) return <TrunkCheck trunkId={savedId} startsAtOnce close={onClose} />;
+  const send = async (values: Omit<TrunkInput, 'id'>): Promise<void> => {
+    const id = trunk?.id ?? nextId('trunk', trunks);
+    const body = {
+      allowedSources: deriveSources(values.host),
+      ...(withoutEmpty({ ...values, ...(values.line && { line: withoutEmpty(values.line) }) }) as Omit<
+        typeof values,
+        'allowedSources'
+      >),
+      callerId: deriveCallerId(values, numberPlan) ?? '',
+    };
+    await saving(
       trunk === undefined
         ? callApi('POST /api/trunks', { body: { id, ...body } })
         : callApi('POST /api/trunks/:id', { params: { id }, body: { ...body, revision: trunk.revision } }),
     );
+    setSavedId(id);
   };
   const digits = { key: 'digits', label: t('digits.title'), forceRender: true, children: <DigitFields /> };
   const callerId = {
@@ -192,11 +240,12 @@ export function TrunkForm(props: {
   return (
     <FormFrame<TrunkInput>
       title={trunk === undefined ? t('trunk.add') : `${t('trunk.name')} ${trunk.name ?? trunk.id}`}
-      initial={(trunk ?? NEW_TRUNK) as Partial<TrunkInput>}
+      initial={trunk === undefined ? NEW_TRUNK : initialOf(trunk)}
       width={680}
       send={send}
       close={onClose}
-      extra={trunk === undefined ? null : <RemoveButton id={trunk.id} onClose={onClose} />}
+      onSaved={() => undefined}
+      extra={trunk === undefined ? null : <RemoveButton trunk={trunk} onClose={onClose} />}
     >
       {trunk === undefined ? (
         <Presets setHasLine={setHasLine} />
@@ -205,13 +254,11 @@ export function TrunkForm(props: {
       )}
       <div className="form-row">
         <TextField
-          name="id"
-          label={t('trunk.id')}
-          required
-          disabled={trunk !== undefined}
-          maxLength={32}
+          name="name"
+          label={t('trunk.displayName')}
+          placeholder={t('trunk.nameExample')}
+          maxLength={64}
           autoComplete="off"
-          placeholder="carrier-1"
         />
         <SelectField
           name="kind"
@@ -219,17 +266,9 @@ export function TrunkForm(props: {
           options={codeOptions(t, 'trunkKind', ['static', 'registering'])}
         />
       </div>
-      <TextField name="name" label={t('trunk.displayName')} maxLength={64} autoComplete="off" />
       <CarrierFields hasPassword={trunk?.hasPassword === true} />
       <div className="form-row">
-        <TextField
-          name="callerId"
-          label={t('trunk.callerId')}
-          required
-          inputMode="tel"
-          autoComplete="off"
-          placeholder="+861012345678"
-        />
+        <CallerIdField />
         <IntegerField name="callsMax" label={t('trunk.lines')} required min={1} max={10_000} />
         <SelectField
           name="drWay"

@@ -11,19 +11,22 @@ import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { Notice } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { trunkName } from '#cluster/base/trunk-name.ts';
 import { DutyMobileDialog } from '../../line-test/ui/duty-mobile.tsx';
-import { LineTestDialog } from '../../line-test/ui/line-test-dialog.tsx';
 import { BlockedAudioNotice } from '../../phones/ui/blocked-audio.tsx';
 import { TrunkImport } from '../../phones/ui/device-import.tsx';
 import { OptionsButton } from '../../phones/ui/options-form.tsx';
 import { useDevices, useDeviceStatus } from '../../phones/ui/use-devices.ts';
+import { readActive } from '../../routing/ui/read-routing.ts';
+import { lacksOutbound } from '../model/offer-routes.ts';
 import { mayKeepOneRegistration } from '../model/shared-account.ts';
 import { LineStates } from './line-fields.tsx';
+import { TrunkCheck } from './trunk-check.tsx';
 import { TrunkForm } from './trunk-form.tsx';
 
 /** Shows the registration of each service address with the carrier. */
@@ -179,8 +182,12 @@ export default function TrunksPage(): ReactNode {
   const { account, directory } = useSite();
   const snapshot = useShown();
   const { data: status } = useDeviceStatus();
-  if (snapshot === undefined) return <Skeleton active />;
   const mayChange = hasRole(account, ...OPERATOR_ROLES);
+  const { data: routing } = useApi('GET /api/routing', {
+    enabled: mayChange,
+    select: (answer) => answer.status && readActive(answer).routing,
+  });
+  if (snapshot === undefined) return <Skeleton active />;
   const stateOf = (trunkId: string, node: string): SnapshotTrunk | undefined =>
     snapshot.trunks.find((one) => one.trunkId === trunkId && one.node === node);
   type Trunk = (typeof directory.trunks)[number];
@@ -189,6 +196,9 @@ export default function TrunksPage(): ReactNode {
       <>
         <b title={id}>{name ?? id}</b>{' '}
         {isEmergencyTrunk ? <Tag color="red">{t('common.emergency')}</Tag> : null}
+        {routing && lacksOutbound(routing, { id, backupFor }) && (
+          <Tag color="gold">{t('trunkRoute.none')}</Tag>
+        )}
         {backupFor === undefined ? null : (
           <Tag>{t('trunk.backupFor', { trunk: trunkName(directory, backupFor) })}</Tag>
         )}
@@ -239,7 +249,7 @@ export default function TrunksPage(): ReactNode {
           <span className="row-acts">
             <EditButton trunkId={id} />
             <DialogButton size="small" label={t('lineTest.open')}>
-              {(close) => <LineTestDialog trunkId={id} close={close} />}
+              {(close) => <TrunkCheck trunkId={id} close={close} />}
             </DialogButton>
           </span>
         ) : null,
