@@ -18,7 +18,7 @@ const NAMES = ['赵', '钱', '孙', '周', '郑', '冯'].flatMap((family) =>
   ['小红', '小兰', '小梅', '小军', '小平'].map((given) => family + given),
 );
 const SHEET = [
-  ['序号', '员工工号', '姓名', '科室', '技能', '分机号'],
+  ['序号', '员工工号', '姓名', '所在科室', '技能', '座机分机', '原账号'],
   ...NAMES.map((name, at) => [
     `${at + 1}`,
     `${2001 + at}`,
@@ -26,6 +26,7 @@ const SHEET = [
     '总机',
     at < 3 ? '粤语' : '',
     `${8101 + at}`,
+    `old-${at}`,
   ]),
 ];
 
@@ -80,8 +81,9 @@ spec('people in the browser', { deadlineMs: 180_000 }, (it, before) => {
     telephony = await connectStaff(pages.panel, makeFolder(t));
   });
 
-  it('takes on 30 agents with one sheet, and confirms them as a group', async () => {
+  it('takes on 30 agents with one sheet, passes the work from role to role, and lets all log in', async () => {
     const { page, panel } = pages;
+    await pages.changeUser(['operations'], [], '周强');
     await pages.goTo('people');
     await press('导入坐席');
     const file = {
@@ -90,7 +92,21 @@ spec('people in the browser', { deadlineMs: 180_000 }, (it, before) => {
       buffer: await workbookOf(SHEET),
     };
     await page.locator('input[type=file]').setInputFiles(file);
+    await page.getByText('“原账号”列是哪一项？').waitFor();
+    await shoot('question');
+    await press('不导入');
     await press('确认导入');
+    await page.getByRole('dialog').getByText('有 30 名坐席还不能登录工作台').waitFor();
+    await shoot('left');
+    await press(/完\s*成/);
+    await page.getByRole('row', { name: /赵小红.*账号未创建/ }).waitFor();
+
+    await pages.changeUser(['securityAdministrator'], [], '吴敏');
+    await pages.goTo('overview');
+    await page.getByRole('link', { name: /为新坐席创建账号\s*30/ }).click();
+    await page.getByText('请只勾选').waitFor();
+    await shoot('accounts');
+    await press('创建账号');
     const enrolment = await printSlips('enrolment');
 
     await pages.changeUser(['dutyManager'], [], '王磊');

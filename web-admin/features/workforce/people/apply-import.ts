@@ -6,7 +6,7 @@ import type { Directory } from '#appliance/business/base/directory.js';
 import type { StaffChangeRequest } from '#cluster/contracts/call-control.js';
 import { startUnconfirmed } from '#cluster/store/identity/account-trust.js';
 import { issueCode } from '#web-admin/auth/enrolment.js';
-import type { Session } from '#web-admin/auth/identity.js';
+import type { Identity, Session } from '#web-admin/auth/identity.js';
 import { withEnrolmentSlip } from '#web-admin/auth/slips.js';
 import { addAccount, saveChange } from '../../platform/accounts/save-change.js';
 import type { Slip } from '../../platform/accounts/schemas.js';
@@ -24,7 +24,19 @@ async function addPhones(parts: Parts, session: Session, plans: readonly PersonP
   ).phones;
 }
 
-/** Returns the username and enrolment code of a new account. */
+/** Creates an agent's restricted account, and returns its enrolment slip. */
+export async function addAgentAccount(
+  identity: Identity,
+  by: string,
+  person: { readonly name: string; readonly displayName: string; readonly departments: string[] },
+): Promise<Slip> {
+  const code = issueCode(identity);
+  const record = startUnconfirmed(identity.newRecord({ ...person, roles: ['agent'], by }));
+  await addAccount(identity, withEnrolmentSlip(identity, record, by, code), by);
+  identity.audit(by, 'enrolmentSlipIssued', person.name, 'done', {});
+  return { ...person, code: code.text };
+}
+
 async function saveAccount(parts: Parts, by: string, plan: PersonPlan): Promise<Partial<Slip> | undefined> {
   const { identity } = parts;
   const { username: name, knownAccount, savesAccount } = plan;
@@ -34,13 +46,7 @@ async function saveAccount(parts: Parts, by: string, plan: PersonPlan): Promise<
     await saveChange(parts, knownAccount, { ...knownAccount, departments }, by);
     return undefined;
   }
-  const code = issueCode(identity);
-  const record = startUnconfirmed(
-    identity.newRecord({ name, displayName, roles: ['agent'], departments, by }),
-  );
-  await addAccount(identity, withEnrolmentSlip(identity, record, by, code), by);
-  identity.audit(by, 'enrolmentSlipIssued', name, 'done', {});
-  return { name, code: code.text };
+  return addAgentAccount(identity, by, { name, displayName, departments });
 }
 
 /** Returns the PINs of the new agents by ID. */

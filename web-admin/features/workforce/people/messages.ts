@@ -64,8 +64,26 @@ export const messages = {
     zh: '您的角色只能导入账号。之后请运维人员导入同一张表，以建立坐席和话机。',
   },
   'people.import.agents': {
-    en: 'Your role cannot create accounts. Have a security administrator import the same sheet first.',
-    zh: '您的角色不能创建账号。请先由安全管理员导入同一张表。',
+    en: 'Your role imports the agents. A security administrator then creates their accounts.',
+    zh: '您的角色只能导入坐席，账号随后由安全管理员创建。',
+  },
+  'people.withoutAccount': {
+    en: 'Agents who cannot log in to the panel yet: {count}. A security administrator has a to-do to create their accounts.',
+    zh: '有 {count} 名坐席还不能登录工作台：账号须由安全管理员创建，已列入其待办。',
+  },
+  'people.withoutAccount.todo': { en: 'Create the accounts of new agents', zh: '为新坐席创建账号' },
+  'people.withoutAgent': {
+    en: 'New accounts that cannot take calls yet: {count}. An operator has a to-do to import the same sheet, so pass it on.',
+    zh: '有 {count} 个新账号还不能接听来电：须由运维人员导入同一张表，已列入其待办。请将表格转交运维人员。',
+  },
+  'people.withoutAgent.todo': {
+    en: 'New accounts without an agent: import the security administrator’s sheet',
+    zh: '新账号缺少工号：请导入安全管理员所用的表格',
+  },
+  'people.createAccounts': { en: 'Create accounts', zh: '创建账号' },
+  'people.createAccountsHelp': {
+    en: 'Select only people whom you know to work in these departments. Each gets an agent’s account and an enrolment slip.',
+    zh: '请只勾选您确知在相应科室工作的人员。系统将为每人创建坐席账号并生成激活条。',
   },
   'people.createsAccount': { en: 'Create account', zh: '创建账号' },
   'personState.notEnrolled': { en: 'Not enrolled', zh: '待激活' },
@@ -125,6 +143,11 @@ export const hints = defineHints('peopleApi', {
   personPhoneDiffers: {
     en: 'This extension has another device. Leave the cell empty, or change it on the Phones page.',
     zh: '此分机登记的设备与此不同。请留空，或在话机页修改。',
+  },
+  personList: { en: 'Select 1 to 200 agents.', zh: '请勾选 1 至 200 名坐席。' },
+  personNameInvalid: {
+    en: 'The username of {name} cannot be used for an account. Leave this person out, and have an operator correct it.',
+    zh: '{name} 的用户名不能用于账号。请先取消勾选此人，并请运维人员修改其用户名。',
   },
   personPhoneNeeded: { en: 'Enter the extension of this device.', zh: '请填写此设备的分机号。' },
 });

@@ -23,6 +23,7 @@ import type { Parts } from './feature.js';
 import { hints } from './messages.js';
 import { isSameSet, type Agent } from './model/people.js';
 import type { PersonRow } from './sheet.js';
+import { hasHospitalLogin } from './unfinished.js';
 
 interface Planning {
   readonly parts: Parts;
@@ -52,9 +53,8 @@ const isSameName = (one: string, other: string): boolean =>
   one.replaceAll(/\s/g, '') === other.replaceAll(/\s/g, '');
 
 function match({ parts, directory }: Planning, row: ImportRow<PersonRow>): Match {
-  const { cache, providers } = parts.identity.options;
-  // A local account would block the first login of the directory's user with that name.
-  const wantsAccount = row.value.createsAccount ?? (providers.directory ?? providers.signIn) === undefined;
+  const { cache } = parts.identity.options;
+  const wantsAccount = row.value.createsAccount ?? !hasHospitalLogin(parts.identity);
   const knownAgent = directory.agents.find(({ id }) => id === row.value.agentId);
   const username = (
     row.value.username ??
@@ -105,12 +105,16 @@ function savesAccountOf({ user }: Planning, { value, wantsAccount, knownAccount:
 /** Applies a supervisor's limits, like `checkSupervisor`. Returns the username that the agent gets. */
 function checkLimits(
   { parts, user, report }: Planning,
-  { line, value, username, knownAgent }: Match,
+  { line, value, username, knownAgent, knownAccount }: Match,
 ): string | undefined {
   if (![value, knownAgent ?? value].every(({ departments }) => mayManageAgent(user, departments)))
     report(line, 'departments', agentHints.ownDepartments.en);
+  // A security administrator creates this account for the agent. Any other free name may be meant for another person.
+  const isOwnId =
+    username === value.agentId && knownAccount === undefined && !hasHospitalLogin(parts.identity);
   if (
     username === undefined ||
+    isOwnId ||
     isOperator(user) ||
     knownAgent?.account !== undefined ||
     mayLink(parts, user, username)

@@ -32,18 +32,18 @@ function stateOf(account: AccountView, hasAgent: boolean): Person['state'] {
 
 /**
  * Lists the agents, then the other accounts, and last the people who have left.
- * @param hasAllAccounts False if the user sees only some accounts, so that a missing one means nothing.
+ * @param isMissing Whether an account that is not listed does not exist. A user may see only some accounts.
  */
 export function listPeople(
   agents: readonly Agent[],
   accounts: readonly AccountView[],
-  hasAllAccounts: boolean,
+  isMissing: (agent: Agent) => boolean,
 ): readonly Person[] {
   const byName = new Map(accounts.map((account) => [account.name, account]));
   const withAgent = agents.map((agent): Person => {
     const username = agent.account?.toLowerCase();
     const account = byName.get(username ?? '');
-    const stateWithout = hasAllAccounts && username !== undefined ? 'noAccount' : 'active';
+    const stateWithout = isMissing(agent) && username !== undefined ? 'noAccount' : 'active';
     const state = account === undefined ? stateWithout : stateOf(account, true);
     return {
       key: agent.id,

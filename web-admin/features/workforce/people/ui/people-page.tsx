@@ -7,7 +7,7 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { IMPORT_TIMEOUT_MS, ImportDialog } from '#web-admin/ui/import-dialog.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
-import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
@@ -18,6 +18,8 @@ import { mayEditAccounts, mayEditAgent } from './changes.ts';
 import { PeopleTable } from './people-table.tsx';
 import { PersonForm, type Edited } from './person-form.tsx';
 import { PersonPage } from './person-page.tsx';
+import { useUnfinished } from './todo.tsx';
+import { Unfinished } from './unfinished.tsx';
 
 const REFRESH_MS = 10_000;
 /** Other pages link to this in place of a person, to open the empty form. */
@@ -29,15 +31,24 @@ function usePeople() {
   const [readsAll, readsWaiting] = [hasRole(user, ...ACCOUNT_READERS), hasRole(user, ...APPROVAL_READERS)];
   const all = useApi('GET /api/accounts', { enabled: readsAll, refetchInterval: REFRESH_MS });
   const waiting = useApi('GET /api/confirmations', { enabled: readsWaiting, refetchInterval: REFRESH_MS });
+  const unfinished = useUnfinished(({ withoutAccount }) => withoutAccount);
   const accounts = all.data ?? waiting.data?.waiting.map(({ account }) => account) ?? [];
   return {
     query: readsAll ? all : undefined,
     confirmations: waiting.data,
     accounts,
-    people: listPeople(directory.agents, accounts, readsAll),
+    people: listPeople(
+      directory.agents,
+      accounts,
+      ({ id }) => readsAll || unfinished.data?.includes(id) === true,
+    ),
     reload: async (): Promise<void> => {
       refresh();
-      await Promise.all([readsAll && all.refetch(), readsWaiting && waiting.refetch()]);
+      await Promise.all([
+        readsAll && all.refetch(),
+        readsWaiting && waiting.refetch(),
+        unfinished.isEnabled && unfinished.refetch(),
+      ]);
     },
   };
 }
@@ -71,7 +82,7 @@ function ListHead({
           onImported={reload}
           renderResult={({ slips }) => (
             <>
-              {!hasAgents && <Notice type="warning" title={t('people.import.accounts')} />}
+              <Unfinished reload={reload} />
               <Slips kind="enrolment" slips={slips} />
             </>
           )}
@@ -103,6 +114,7 @@ export default function PeoplePage(): ReactNode {
   return (
     <>
       {isList && <ListHead add={setEdited} reload={reload} />}
+      {isList && <Unfinished reload={reload} />}
       {isList && confirmations !== undefined && <GroupConfirmation view={confirmations} done={reload} />}
       {query === undefined ? content() : <QueryResult query={query}>{content}</QueryResult>}
       {edited !== undefined && (

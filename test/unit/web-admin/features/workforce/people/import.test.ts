@@ -143,6 +143,59 @@ spec('the import of agents', { deadlineMs: 60_000 }, (it) => {
     );
   });
 
+  it('leaves the accounts to a security administrator, who creates only what was read', async (t) => {
+    const { panel, accountOf } = await openSite(t);
+    const operator = await Person.confirmed(panel, 'operations');
+    const security = await Person.confirmed(panel, 'securityAdministrator');
+    const supervisor = Person.at(panel, 's', { cookie: await panel.logIn(['supervisor'], ['pharmacy']) });
+    const listNew = async () => {
+      const { withoutAccount } = await security.call<{ withoutAccount: string[] }>('people/unfinished');
+      return withoutAccount.filter((id) => id.startsWith('2'));
+    };
+    const read = (...ids: string[]) => ({
+      agents: panel.live.directory.agents.flatMap(({ id, revision }) =>
+        ids.includes(id) ? { id, revision } : [],
+      ),
+    });
+    await upload(operator);
+    await upload(supervisor, '工号,姓名,科室\n2003,王五,pharmacy');
+    assert.equal(placesOf(await upload(supervisor, '工号,姓名,科室,用户名\n2004,赵六,pharmacy,boss')), [
+      '2:username',
+    ]);
+    await upload(operator, '工号,姓名,科室,用户名,创建账号\n2005,孙七,总机,孙七,否');
+    assert.equal(await listNew(), ['2001', '2002', '2003', '2005']);
+
+    const outdated = read('2001', '2002');
+    await upload(operator, '工号,姓名,科室\n2002,李四,pharmacy');
+    assert.is(await security.attempt('people/accounts', outdated), 'PANEL_CONFLICT');
+    assert.match(await security.send('people/accounts', read('2001', '2005')), '孙七');
+    assert.is(accountOf('2001'), undefined);
+
+    await security.call('people/accounts', read('2001'));
+    const slips = await security.call<Slip[]>('people/accounts', read('2001', '2002', '2003'));
+    assert.equal(
+      slips.map(({ name }) => name),
+      ['2002', '2003'],
+    );
+    assert.equal(await listNew(), ['2005']);
+    const { roles, departments, awaits } = await (
+      await Person.at(panel, '2003').enrol(slips[1]!.code!)
+    ).account();
+    assert.equal([roles, departments, awaits], [['agent'], ['pharmacy'], 'patientData']);
+  });
+
+  it('counts the accounts that wait for an operator to import the sheet', async (t) => {
+    const { panel } = await openSite(t);
+    const operator = await Person.confirmed(panel, 'operations');
+    const count = async () =>
+      (await operator.call<{ withoutAgent: number }>('people/unfinished')).withoutAgent;
+    await Person.confirmed(panel, 'agent');
+    await upload(await Person.confirmed(panel, 'securityAdministrator'));
+    assert.is(await count(), 2);
+    await upload(operator);
+    assert.is(await count(), 0);
+  });
+
   it('completes an interrupted import, and restricts its accounts even in set-up mode', async (t) => {
     const { panel, agentOf, accountOf } = await openSite(t);
     const founder = await Person.at(panel, 'li').found(FIRST_CODE);
