@@ -40,9 +40,9 @@ spec('the Insights page in a browser', { deadlineMs: DEADLINE_MS }, (it, before)
     ] as const) {
       await pages.setLanguage(language);
       await pages.show({});
-      const box = page.getByRole('searchbox', { name: /Try a sentence|试一句话/ });
+      const box = page.getByRole('textbox', { name: /Try a sentence|试一句话/ });
       await box.fill('做增强CT之前能吃饭吗');
-      await box.press('Enter');
+      await page.getByRole('button', { name: /Ask the assistant|询问智能助手/ }).click();
       await page.getByText(/CT 增强检查前的准备/).waitFor();
       await page.locator('canvas').nth(2).waitFor();
       await page.getByText('病历怎么复印？').waitFor();

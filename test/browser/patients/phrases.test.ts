@@ -87,7 +87,7 @@ spec('phrases in the panel', { deadlineMs: 120_000 }, (it, before) => {
       ['en', 'phrases', 'Fever: “发烧”'],
     ] as const) {
       await open('phrases', language);
-      await pages.page.locator('#phrase-trial').fill(SENTENCES.join('\n'));
+      await pages.page.locator('#try-sentence').fill(SENTENCES.join('\n'));
       await see(result);
       await see(language === 'zh' ? '尚未经医师审定' : 'No clinician has approved');
       await inspect(name);
@@ -101,9 +101,22 @@ spec('phrases in the panel', { deadlineMs: 120_000 }, (it, before) => {
     assert.not.match(sent.join(), '孩子');
   });
 
+  it('shows the emergency, the intent and the department of each sentence in one box', async () => {
+    const { page, panel } = pages;
+    const understanding = { intent: 'book', guidance: { matches: [], isSure: false } };
+    panel.answers.set('trySentence', { verdict: 'routine', understanding, offers: [] });
+    await page.locator('#try-sentence').fill('我想预约，身上起红疹');
+    await click('Ask the assistant');
+    const row = (hasText: RegExp) => page.getByRole('listitem').filter({ hasText }).waitFor();
+    await row(/红疹.*“预约”.*Suggested department.*Request/);
+    await inspect('try-sentence');
+    await page.locator('#try-sentence').fill('喘不过气');
+    await row(/^喘不过气Emergency(?!.*Suggested department)/);
+  });
+
   it('shows what an edit loses, restores the recommended phrases, and saves a valid version', async () => {
     // The built-in signs cover the symptoms, but not this word.
-    await pages.page.locator('#phrase-trial').fill('急救');
+    await pages.page.locator('#try-sentence').fill('急救');
     await click('Edit Life-threatening symptoms');
     await inspect('phrases-rule');
     await pages.page.getByLabel('Phrases', { exact: true }).fill('昏迷，胸痛\n酮症');

@@ -57,7 +57,7 @@ spec('the specialty table in a browser', { deadlineMs: 120_000 }, (it) => {
     await click('Save');
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     await page.getByRole('row', { name: /Orthopaedics.*Not approved.*脚馒头/ }).waitFor();
-    await page.getByLabel('Try a complaint').fill('脚馒头');
+    await page.getByLabel('Try a sentence').fill('脚馒头');
     await page
       .getByRole('listitem')
       .filter({ hasText: /脚馒头.*Orthopaedics.*In force/ })

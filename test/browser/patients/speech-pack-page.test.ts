@@ -54,7 +54,7 @@ spec('the speech pack in the panel', { deadlineMs: 120_000 }, (it) => {
     await approvePending(panel);
     await press('安装到所有节点');
     await page.getByText('A · 已安装').waitFor();
-    await press('开始测试');
+    await press('语音测试');
     await page.getByText('识别为“孩子今天胸痛”，用时 900 毫秒，已按急救来电排队').waitFor();
     panel.answers.set('testMeaning', { keywords: ['胸痛'], verdict: 'emergency' });
     const clip = (name: string, seconds: number) => ({

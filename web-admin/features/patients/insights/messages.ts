@@ -71,14 +71,18 @@ export const messages = {
     zh: '已加入“导诊科室”的草稿，医师审批后生效。',
   },
   'insights.try': { en: 'Try a sentence', zh: '试一句话' },
-  'insights.tryButton': { en: 'Try', zh: '试一试' },
+  'insights.tryButton': { en: 'Ask the assistant', zh: '询问智能助手' },
+  'insights.tryHelp': {
+    en: 'One sentence per line, tried against the drafts in this browser. In a real call, triage comes first.',
+    zh: '每行一句，在本浏览器中按草稿判定。实际使用时先做急症识别。',
+  },
+  'insights.askHelp': {
+    en: 'The assistant answers the first {count} with what is approved, and books and stores nothing.',
+    zh: '智能助手按已生效的设置回答前 {count} 句，不会办理业务，也不会保存。',
+  },
   'insights.tryPlaceholder': {
     en: 'For example: Book me a dermatology appointment for Friday',
     zh: '例如：我要挂明天上午心内科的号',
-  },
-  'insights.tryHelp': {
-    en: 'Shows what the assistant understands, with the approved articles and specialties. Nothing is booked or stored.',
-    zh: '按已审批的文章和导诊设置显示智能助手的理解结果，不会办理业务，也不会保存。',
   },
   'insights.tryEmergency': {
     en: 'Triage treats this as an emergency, so the patient goes to the emergency queue at once.',

@@ -72,11 +72,6 @@ export const messages = {
     zh: '完整的句子，请勿包含姓名等患者信息。每输入一句按回车。',
   },
   'specialties.changed': { en: 'Not approved', zh: '待审定' },
-  'specialties.try': { en: 'Try a complaint', zh: '试一试' },
-  'specialties.tryHelp': {
-    en: 'One on each line, tried against the draft in this browser. Triage comes first, so an emergency is never guided.',
-    zh: '每行一句，在本浏览器中按草稿判定。实际使用时先做急症识别，急症不进入导诊。',
-  },
   'specialties.samples': {
     en: 'stomach ache\nmy child has a cough\nitchy rash\nknee pain\ntoothache',
     zh: '腹痛\n孩子咳嗽三天了\n身上起红疹，很痒\n膝盖疼\n怀孕五个月想做检查',

@@ -128,13 +128,11 @@ export const messages = {
     zh: '本站点已确认不使用语音识别，来电人只能按键操作。',
   },
   'speechPack.accept': { en: 'Use speech recognition', zh: '恢复使用语音识别' },
-  'speechTest.title': { en: 'Try it', zh: '试一试' },
   'speechTest.help': {
-    en: 'The built-in voice says your sentence in an internal test call on each node. No phone rings.',
-    zh: '内置语音会在每个节点的内部测试呼叫中说出这句话，不会有话机振铃。',
+    en: 'The built-in voice says the first sentence, of up to 20 Chinese characters, in an internal test call on each node. No phone rings.',
+    zh: '内置语音会在每个节点的内部测试呼叫中说出第一句（最多 20 个汉字），不会有话机振铃。',
   },
-  'speechTest.sentence': { en: 'Sentence in Chinese', zh: '中文句子' },
-  'speechTest.say': { en: 'Say it', zh: '开始测试' },
+  'speechTest.say': { en: 'Say it in a test call', zh: '语音测试' },
   'speechTest.emergency': {
     en: 'Heard "{heard}" in {ms} ms, and queued the call as an emergency',
     zh: '识别为“{heard}”，用时 {ms} 毫秒，已按急救来电排队',

@@ -273,12 +273,6 @@ export const messages = {
     en: 'No rule has the emergency action, so nothing that a caller says can raise an emergency.',
     zh: '没有动作为“急救”的规则，来电者说任何话都不会升级为急救。',
   },
-  'phrases.try': { en: 'Try a sentence', zh: '试句' },
-  'phrases.tryPlaceholder': { en: 'For example: 没有胸痛，但是喘不过气', zh: '例如：没有胸痛，但是喘不过气' },
-  'phrases.tryHelp': {
-    en: 'One sentence per line, tried against your draft. The text stays in this browser.',
-    zh: '每行一句，按当前草稿判定。文本只留在本浏览器中，不会上传。',
-  },
   'phrases.tooMany': { en: 'Only the first {count} sentences are tried.', zh: '只判定前 {count} 句。' },
   'phrases.noIntent': { en: 'No intent', zh: '未识别出意图' },
   'phrases.negated': { en: 'Negated: no action', zh: '否定说法，不处理' },

@@ -10,9 +10,9 @@ import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { TryBox } from '../../../telephony/routing/ui/try-box.tsx';
 import { Figures } from './figures.tsx';
 import { Questions } from './questions.tsx';
-import { TryBox } from './try-box.tsx';
 
 const FILTERS = ['all', ...CHANNELS] as const;
 

@@ -20,10 +20,9 @@ import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { useReadings } from '../../../telephony/routing/ui/use-classifier.ts';
+import { TryBox } from '../../../telephony/routing/ui/try-box.tsx';
 import './specialties.css';
 import { SpecialtyRows } from './specialty-rows.tsx';
-import { Trial } from './trial.tsx';
 
 interface EditorProps {
   readonly table: SpecialtyTable;
@@ -115,8 +114,8 @@ function Editor({
   table,
   reload,
 }: Pick<EditorProps, 'table'> & { readonly reload: () => unknown }): ReactNode {
+  const t = useTexts();
   const clinics = useApi('GET /api/specialties/clinics');
-  const readings = useReadings();
   const saveRows = (rows: readonly SpecialtyRow[]): Promise<unknown> =>
     callApi('POST /api/specialties', {
       body: { revision: table.revision, rows } as Body<'POST /api/specialties'>,
@@ -130,7 +129,7 @@ function Editor({
       </QueryResult>
       <div className="specialties">
         <SpecialtyRows table={table} clinics={clinics.data ?? []} save={save} />
-        <QueryResult query={readings}>{(found) => <Trial table={table} readings={found} />}</QueryResult>
+        <TryBox initial={t('specialties.samples')} />
       </div>
     </>
   );

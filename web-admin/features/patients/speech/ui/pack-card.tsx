@@ -1,5 +1,5 @@
 /** The site's speech pack: its installation, each node's copy, and a box to try it. */
-import { Alert, Button, Card, Flex, Input, Progress } from 'antd';
+import { Alert, Button, Card, Flex, Progress } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { bytesText } from '#cluster/base/bytes-text.ts';
@@ -12,12 +12,10 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { uploadInChunks } from '#web-admin/ui/upload.ts';
+import { TryBox } from '../../../telephony/routing/ui/try-box.tsx';
 import { TEST_SENTENCE } from '../model/test-sentence.ts';
-import type { PackProgress, SpeechPackView, SpeechTestView } from '../schemas.ts';
+import type { PackProgress, SpeechPackView } from '../schemas.ts';
 import { ClipTrial } from './clip-trial.tsx';
-
-/** Each node places a call, plays the sentence and waits for the recogniser. */
-const TEST_TIMEOUT_MS = 60_000;
 
 const REFRESH_MS = 2000;
 
@@ -134,50 +132,6 @@ function Actions({
   );
 }
 
-function TryCard(): ReactNode {
-  const t = useTexts();
-  const [text, setText] = useState(TEST_SENTENCE);
-  const [results, setResults] = useState<readonly SpeechTestView[]>([]);
-  const { isBusy, notice, send } = useSubmission();
-  const test = (): void => {
-    setResults([]);
-    send(() => callApi('POST /api/speech/test', { body: { text } }, TEST_TIMEOUT_MS), setResults);
-  };
-  return (
-    <Card size="small" title={t('speechTest.title')}>
-      <Flex vertical gap="small">
-        <div className="hint">{t('speechTest.help')}</div>
-        <Flex gap="small">
-          <Input
-            aria-label={t('speechTest.sentence')}
-            maxLength={20}
-            value={text}
-            onChange={({ target }) => setText(target.value)}
-            onPressEnter={test}
-          />
-          <Button loading={isBusy} onClick={test}>
-            {t('speechTest.say')}
-          </Button>
-        </Flex>
-        {notice}
-        <div role="status">
-          {results.map(({ nodeId, result }) => (
-            <div key={nodeId}>
-              {t('common.nodeTitle', { node: nodeId.toUpperCase() })} ·{' '}
-              {result === null
-                ? t('speechTest.noAnswer')
-                : t(result.isEmergency ? 'speechTest.emergency' : 'speechTest.routine', {
-                    heard: result.heard,
-                    ms: result.ms,
-                  })}
-            </div>
-          ))}
-        </div>
-      </Flex>
-    </Card>
-  );
-}
-
 export function PackCards({ canHear }: { readonly canHear: boolean }): ReactNode {
   const t = useTexts();
   const isOperator = hasRole(useSite().account, ...OPERATOR_ROLES);
@@ -208,7 +162,7 @@ export function PackCards({ canHear }: { readonly canHear: boolean }): ReactNode
             )}
           </QueryResult>
         </Card>
-        {isOperator && canHear && <TryCard />}
+        {isOperator && canHear && <TryBox initial={TEST_SENTENCE} canHear />}
       </div>
       {isOperator && canHear && <ClipTrial />}
     </>

@@ -1,20 +1,12 @@
-/** Tries sentences and the saved examples against the draft. It runs in the browser, so no sentence is sent or stored. */
-import { Alert, Card, Input, Tag } from 'antd';
-import { useDeferredValue, useMemo, useState, type ReactNode } from 'react';
+/** What the keyword rules make of a sentence, and of their saved examples. */
+import { Alert, Tag } from 'antd';
+import { useMemo, type ReactNode } from 'react';
 import type { Triage } from '#cluster/rules/triage/model/triage-types.ts';
 import type { Readings } from '#cluster/rules/triage/model/read-tokens.ts';
 import type { Routing } from '#cluster/schema/routing.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
-import {
-  checkExamples,
-  splitAtHits,
-  splitList,
-  trySentence,
-  type KeywordRule,
-  type Trial,
-} from '../model/edit-phrases.ts';
-
-const SENTENCES_MAX = 200;
+import { checkExamples, splitAtHits, type KeywordRule, type Trial } from '../model/edit-phrases.ts';
+import './phrases.css';
 
 export function useRuleName(): (rule: Pick<KeywordRule, 'id' | 'names'>) => string {
   const { language } = useI18n();
@@ -63,11 +55,10 @@ interface Versions {
   readonly draft: Routing;
 }
 
-function TrialRow(props: Versions & { readonly trial: Trial; readonly note?: string }): ReactNode {
-  const { trial, active, draft, note } = props;
+export function RuleOutcome({ trial, active, draft }: Versions & { readonly trial: Trial }): ReactNode {
   const { t } = useI18n();
   return (
-    <li>
+    <>
       <div className="phrase-sentence">
         {splitAtHits(trial.text, trial.result.hits).map(({ text, hit }, at) => {
           if (hit === undefined) return text;
@@ -82,67 +73,37 @@ function TrialRow(props: Versions & { readonly trial: Trial; readonly note?: str
           {t('phrases.before')} <Outcome result={trial.before} routing={active} />
         </div>
       )}
-      {note === undefined ? null : <div className="bad-text">{note}</div>}
-    </li>
+    </>
   );
 }
 
-export function PhraseTrial(props: Versions & { readonly readings: Readings }): ReactNode {
-  const { active, draft, readings } = props;
+/** Checks the saved examples against the draft. */
+export function Examples({ active, draft, readings }: Versions & { readonly readings: Readings }): ReactNode {
   const { t } = useI18n();
   const nameOf = useRuleName();
-  const [typed, setTyped] = useState('');
-  const sentences = splitList('examples', useDeferredValue(typed));
-  const trials = sentences
-    .slice(0, SENTENCES_MAX)
-    .map((text) => trySentence(active.keywords, draft.keywords, text, readings));
   const { count, wrong } = useMemo(
     () => checkExamples(active.keywords, draft.keywords, readings),
     [active.keywords, draft.keywords, readings],
   );
+  if (count === 0) return null;
   return (
-    <Card size="small" title={<label htmlFor="phrase-trial">{t('phrases.try')}</label>}>
-      <Input.TextArea
-        id="phrase-trial"
-        rows={4}
-        spellCheck={false}
-        autoComplete="off"
-        placeholder={t('phrases.tryPlaceholder')}
-        value={typed}
-        onChange={({ target }) => {
-          setTyped(target.value);
-        }}
+    <>
+      <Alert
+        showIcon
+        type={wrong.length === 0 ? 'success' : 'warning'}
+        title={t(wrong.length === 0 ? 'phrases.examplesRight' : 'phrases.examplesWrong', {
+          count,
+          wrong: wrong.length,
+        })}
       />
-      <p className="hint">{t('phrases.tryHelp')}</p>
-      {sentences.length > SENTENCES_MAX ? (
-        <p className="bad-text">{t('phrases.tooMany', { count: SENTENCES_MAX })}</p>
-      ) : null}
-      <ul className="phrase-trials" aria-live="polite">
-        {trials.map((trial) => (
-          <TrialRow key={trial.text} trial={trial} active={active} draft={draft} />
-        ))}
-      </ul>
-      {count === 0 ? null : (
-        <Alert
-          showIcon
-          type={wrong.length === 0 ? 'success' : 'warning'}
-          title={t(wrong.length === 0 ? 'phrases.examplesRight' : 'phrases.examplesWrong', {
-            count,
-            wrong: wrong.length,
-          })}
-        />
-      )}
       <ul className="phrase-trials">
         {wrong.map((trial) => (
-          <TrialRow
-            key={`${trial.expected.id} ${trial.text}`}
-            trial={trial}
-            active={active}
-            draft={draft}
-            note={t('phrases.expected', { rule: nameOf(trial.expected) })}
-          />
+          <li key={`${trial.expected.id} ${trial.text}`}>
+            <RuleOutcome trial={trial} active={active} draft={draft} />
+            <div className="bad-text">{t('phrases.expected', { rule: nameOf(trial.expected) })}</div>
+          </li>
         ))}
       </ul>
-    </Card>
+    </>
   );
 }

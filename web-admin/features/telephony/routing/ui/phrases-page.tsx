@@ -6,14 +6,15 @@ import { isOwnRule } from '#cluster/rules/assistant/model/topics.ts';
 import type { Routing } from '#cluster/schema/routing.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice } from '#web-admin/ui/notice.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { moveRuleUp, RECOMMENDED, withRecommended, type KeywordRule } from '../model/edit-phrases.ts';
 import { findRowProblems, type FieldProblem } from '../model/edit-routing.ts';
-import { ActionTag, PhraseTrial, useRuleName } from './phrase-trial.tsx';
+import { ActionTag, Examples, useRuleName } from './phrase-trial.tsx';
 import './phrases.css';
 import { RoutingFrame } from './routing-page.tsx';
 import { DraftBar, EditedRule, useRules, type Edited, type RulesProps } from './rules.tsx';
+import { TryBox } from './try-box.tsx';
 import { useReadings } from './use-classifier.ts';
 
 const PHRASES_SHOWN = 8;
@@ -97,7 +98,7 @@ function Phrases({ active, mayChange, again, describeRun }: RulesProps): ReactNo
   const rules = useRules(active, again);
   const { routing, problems, change } = rules;
   const [edited, setEdited] = useState<Edited>();
-  const readings = useReadings();
+  const { data: readings } = useReadings();
   const recommended = RECOMMENDED.map((one) => ({
     key: one.id,
     label: one.names[language],
@@ -148,9 +149,9 @@ function Phrases({ active, mayChange, again, describeRun }: RulesProps): ReactNo
             </>
           ) : null}
         </Card>
-        <QueryResult query={readings}>
-          {(found) => <PhraseTrial active={active.routing} draft={routing} readings={found} />}
-        </QueryResult>
+        <TryBox draft={routing}>
+          {readings && <Examples active={active.routing} draft={routing} readings={readings} />}
+        </TryBox>
       </div>
       <EditedRule rules={rules} edited={edited} setEdited={setEdited} />
     </>

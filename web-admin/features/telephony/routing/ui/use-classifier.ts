@@ -13,8 +13,8 @@ async function fetchReadings(): Promise<Readings> {
   return (character) => readings.get(character);
 }
 
-export function useReadings(): UseQueryResult<Readings> {
-  return useQuery({ queryKey: ['readings'], queryFn: fetchReadings, staleTime: Infinity });
+export function useReadings(enabled = true): UseQueryResult<Readings> {
+  return useQuery({ queryKey: ['readings'], queryFn: fetchReadings, staleTime: Infinity, enabled });
 }
 
 export function useActiveRules(): UseQueryResult<readonly KeywordRule[]> {
