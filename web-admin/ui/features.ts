@@ -24,7 +24,6 @@ export { routing } from '../features/telephony/routing/ui/feature.ts';
 export { calendar } from '../features/telephony/calendar/ui/feature.ts';
 export { flows } from '../features/telephony/flows/ui/feature.ts';
 export { calls } from '../features/telephony/calls/ui/feature.ts';
-export { agents } from '../features/telephony/agents/ui/feature.ts';
 
 export { recordingStorage } from '../features/recording/recording-storage/ui/feature.ts';
 export { retention } from '../features/recording/retention/ui/feature.ts';

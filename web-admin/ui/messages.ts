@@ -95,13 +95,11 @@ export const shellMessages = {
   'nav.overview': { en: 'Overview', zh: '总览' },
   'nav.calls': { en: 'Calls', zh: '通话' },
   'nav.seat': { en: 'My seat', zh: '我的坐席' },
-  'nav.staff': { en: 'Extensions', zh: '分机' },
   'nav.nodes': { en: 'Nodes', zh: '节点' },
   'nav.routing': { en: 'Routing', zh: '路由' },
   'nav.trunks': { en: 'Trunks', zh: '中继' },
   'nav.prompts': { en: 'Prompts', zh: '提示音' },
   'nav.approvals': { en: 'Approvals', zh: '审批' },
-  'nav.accounts': { en: 'Account rules', zh: '账号规则' },
 
   'head.servedBy': { en: 'Connected to node {node}', zh: '已连接节点 {node}' },
   'head.light': { en: 'Light theme', zh: '浅色主题' },

@@ -250,7 +250,6 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
       重症监护室: callManagers,
       吴昊: STAFF.filter((role) => !['agent', 'pharmacist', 'clinician'].includes(role)),
       新增话机: operators,
-      账号规则: ['auditor', 'securityAdministrator', 'auditAdministrator'],
     };
     for (const role of STAFF) {
       await logIn([role], 'overview');

@@ -494,14 +494,14 @@ const FAULTS: readonly Fault[] = [
   {
     line: 'emergency',
     code: 'EMERGENCY_UNSTAFFED',
-    page: 'agents',
+    page: 'phones',
     advice: /would ring for \+861065129120, 120\./,
     cause: (site) => (site.snapshot = { ...site.snapshot, seats: [] }),
   },
   {
     line: 'emergency',
     code: 'EMERGENCY_UNSTAFFED',
-    page: 'agents',
+    page: 'phones',
     advice: /at a working phone/,
     also: ['phones'],
     cause: (site) => site.statuses.set('seat-8001', 408),

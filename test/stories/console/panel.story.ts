@@ -27,14 +27,13 @@ story(
 
     for (const route of [
       'calls',
-      'agents',
       'nodes',
       'routing',
       'phones',
       'trunks',
       'prompts',
       'backups',
-      'accounts',
+      'people',
       'settings',
     ]) {
       await browser.goTo(route);

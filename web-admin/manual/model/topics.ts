@@ -8,9 +8,7 @@ export type Topic = `${'page' | 'alarm' | 'role'}.${string}`;
 type Guide = readonly [file: string] | readonly [file: string, en: string, zh: string];
 
 const PAGES: Readonly<Record<string, Guide>> = {
-  accounts: ['administrator/two-people'],
   addresses: ['administrator/addresses'],
-  agents: ['administrator/telephony', 'seats', '席位'],
   alerts: ['administrator/alerts'],
   approvals: ['administrator/two-people'],
   audit: ['administrator/audit'],

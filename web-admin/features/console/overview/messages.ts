@@ -109,8 +109,8 @@ export const messages = {
     zh: '已签入的 {all} 部话机中有 {phones} 部未注册，无法接听来电',
   },
   'alarm.phonesUnreachable.next': {
-    en: 'Check power and the network switch for these phones; they are marked under Team → People. The agents can log in at other phones in the meantime.',
-    zh: '请检查话机的供电和交换机，具体话机见“团队 → 人员”页。恢复前，坐席可在其他话机签入。',
+    en: 'Check power and the network switch for these phones; they are marked under Settings → Phones. The agents can log in at other phones in the meantime.',
+    zh: '请检查话机的供电和交换机，具体话机见“设置 → 话机”页。恢复前，坐席可在其他话机签入。',
   },
   'alarm.addressUnassigned': {
     en: 'Service address {address} is not active on any node',

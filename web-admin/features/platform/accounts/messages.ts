@@ -3,10 +3,6 @@ import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'about.approvals': { en: 'Decide requests that need a second person.', zh: '审批需要第二人同意的申请。' },
-  'about.accounts': {
-    en: 'Who confirms accounts, and what needs two people.',
-    zh: '账号由谁确认，哪些操作需要双人。',
-  },
   'account.add': { en: 'Add account', zh: '新建账号' },
   'account.roles': { en: 'Roles', zh: '角色' },
   'account.separated': {

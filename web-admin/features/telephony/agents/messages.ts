@@ -2,16 +2,6 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'about.agents': {
-    en: 'Which departments and skills each extension serves.',
-    zh: '各分机所属的科室和技能。',
-  },
-  'seat.noAgent': { en: 'No agent', zh: '无坐席' },
-  'seat.none': {
-    en: 'No extensions. Add them under Connections → Phones.',
-    zh: '暂无分机，请在“接入管理 → 话机”页新增',
-  },
-
   'seatState.loggedOut': { en: 'Logged out', zh: '未签入' },
   'seatState.ready': { en: 'Ready', zh: '空闲' },
   'seatState.notReady': { en: 'Not ready', zh: '示忙' },
@@ -23,7 +13,6 @@ export const messages = {
   'staff.in': { en: 'Logged in', zh: '已签入' },
   'staff.out': { en: 'Logged out', zh: '未签入' },
   'staff.add': { en: 'Add agent', zh: '新增坐席' },
-  'staff.editSeat': { en: 'Edit extension', zh: '编辑分机' },
   'staff.saved': {
     en: 'Saved. The change reaches all nodes in about a second.',
     zh: '已保存，约 1 秒后在所有节点生效',

@@ -2,7 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'about.phones': { en: 'Add desk phones and their extensions.', zh: '添加话机及其分机号。' },
+  'about.phones': {
+    en: 'Add desk phones, and set the departments and skills of each extension.',
+    zh: '添加话机，设置各分机的科室和技能。',
+  },
   'nav.phones': { en: 'Phones', zh: '话机' },
   'devices.saved': { en: 'Saved and applied on every node.', zh: '已保存，并已在所有节点生效。' },
   'devices.pending': {
@@ -53,10 +56,6 @@ export const messages = {
     zh: '仅当话机端口与某条中继共用 IP 地址时选择。',
   },
   'phone.allowExternalCalls': { en: 'May call external numbers', zh: '允许拨打外线' },
-  'phone.dutiesHelp': {
-    en: 'Departments, skills and emergency calls are set under Team → People.',
-    zh: '科室、技能和急救来电请在“团队 → 人员”页设置。',
-  },
   'phone.registeredAt': { en: 'Registered at', zh: '注册节点' },
   'phone.notRegistered': { en: 'Not registered', zh: '未注册' },
   'phone.lastRefused': {

@@ -21,7 +21,6 @@ export const messages = {
   'people.usualSeat': { en: 'Usual extension', zh: '常用分机' },
   'people.loggedInAt': { en: 'Logged in at', zh: '当前签入' },
   'people.reachable': { en: 'Registered', zh: '已注册' },
-  'people.editPhone': { en: 'Phone settings', zh: '话机设置' },
   'people.nameHelp': {
     en: 'Without it, the agent logs in only at a phone',
     zh: '留空则只能在话机上签入，不能使用工作台',

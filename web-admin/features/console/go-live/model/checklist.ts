@@ -11,7 +11,7 @@ interface Task {
 
 /** A partner comes early, because its admission restarts the services and locks the vault. */
 const TASKS = [
-  { id: 'founder', page: 'accounts', lines: [] },
+  { id: 'founder', page: 'people', lines: [] },
   { id: 'partner', page: 'nodes', lines: [] },
   { id: 'phones', page: 'phones', lines: ['phones'] },
   { id: 'trunks', page: 'trunks', lines: ['trunks'] },

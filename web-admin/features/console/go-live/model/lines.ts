@@ -45,7 +45,7 @@ const PAGES: Readonly<Record<string, string>> = {
   GO_LIVE_NO_ADDRESS: 'nodes',
   GO_LIVE_NO_EMERGENCY_NUMBER: 'routing',
   GO_LIVE_UNDIALABLE: 'routing',
-  GO_LIVE_EMERGENCY_UNSTAFFED: 'agents',
+  GO_LIVE_EMERGENCY_UNSTAFFED: 'phones',
   GO_LIVE_EMERGENCY_ONE_SIDED: 'phones',
   GO_LIVE_AUDIO_BLOCKED: 'phones',
   GO_LIVE_EXTERNAL_UNDECIDED: 'phones',

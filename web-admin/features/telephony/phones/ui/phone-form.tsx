@@ -1,16 +1,18 @@
 /** The form for adding or editing a phone. */
 import { Form } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { Directory } from '#appliance/business/base/directory.ts';
 import type { PhoneInput } from '#cluster/schema/devices.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { PasswordField, SelectField, SwitchField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
-import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
+import { codeOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { DepartmentsField, SkillsField } from './duty-fields.tsx';
 import type { Credentials } from '../schemas.ts';
 import { guessVendor, VENDORS } from '../model/vendors.ts';
 import { CredentialsDialog } from './credentials-dialog.tsx';
@@ -111,15 +113,23 @@ function RemoveButton({
   );
 }
 
+function dutiesOf({ departments, skills, takesEmergencies }: Directory['seats'][number]) {
+  return { departments, skills, takesEmergencies };
+}
+
 export function PhoneForm({ phone, mac, onClose }: PhoneFormProps): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const t = useTexts();
+  const { directory, refresh } = useSite();
   const nodeCount = useLivePart(
     ({ snapshot }) => snapshot?.nodes.filter(({ location }) => location === 'site').length ?? 1,
   );
   const saving = useSaving();
   const [added, setAdded] = useState<Credentials>();
   const [revision = ''] = useState(phone?.revision);
+  // The duties belong to the staff config, which has its own revision.
+  const latest = directory.seats.find(({ id }) => id === phone?.id);
+  const [opened, setOpened] = useState(latest);
+  const seat = opened ?? latest;
   if (added !== undefined) return <CredentialsDialog credentials={added} onClose={onClose} />;
   const isNew = phone === undefined;
   // Every emergency department needs a phone on each node, so a site's first phones must serve them all.
@@ -134,10 +144,18 @@ export function PhoneForm({ phone, mac, onClose }: PhoneFormProps): ReactNode {
     vendor: guessVendor(mac ?? ''),
   };
   const send = async (values: PhoneInput): Promise<void> => {
-    const body = withoutEmpty(values);
-    if (isNew) setAdded(await saving(callApi('POST /api/phones', { body })));
+    if (isNew) setAdded(await saving(callApi('POST /api/phones', { body: withoutEmpty(values) })));
     else {
       const { id } = phone;
+      const { departments = [], skills = [], takesEmergencies = false, ...device } = values;
+      const duties = { departments, skills, takesEmergencies };
+      if (seat && JSON.stringify(duties) !== JSON.stringify(dutiesOf(seat))) {
+        const input = { params: { seatId: id }, body: { ...duties, revision: seat.revision } };
+        await callApi('POST /api/staff/seats/:seatId', input).finally(refresh);
+        // If the device's settings are refused, the next attempt continues from the saved duties.
+        setOpened(undefined);
+      }
+      const body = withoutEmpty(device);
       await saving(callApi('POST /api/phones/:id', { params: { id }, body: { ...body, revision } }));
       onClose();
     }
@@ -145,7 +163,7 @@ export function PhoneForm({ phone, mac, onClose }: PhoneFormProps): ReactNode {
   return (
     <FormFrame<PhoneInput>
       title={isNew ? t('phone.add') : `${t('staff.phone')} ${phone.extension}`}
-      initial={(phone ?? initial) as Partial<PhoneInput>}
+      initial={(isNew ? initial : { ...phone, ...(seat && dutiesOf(seat)) }) as Partial<PhoneInput>}
       send={send}
       close={onClose}
       onSaved={() => undefined}
@@ -180,19 +198,14 @@ export function PhoneForm({ phone, mac, onClose }: PhoneFormProps): ReactNode {
           options={directory.trunks.map(({ id, name }) => ({ value: id, label: name ?? id }))}
         />
       </div>
-      {isNew ? (
-        <SelectField
-          name="departments"
-          label={t('staff.departments')}
-          mode="multiple"
-          options={namedOptions(directory.departments, language)}
-        />
-      ) : null}
+      <div className="form-row">
+        <DepartmentsField />
+        <SkillsField />
+      </div>
       <div className="form-row">
         <SwitchField name="allowExternalCalls" label={t('phone.allowExternalCalls')} />
-        {isNew ? <SwitchField name="takesEmergencies" label={t('staff.takesEmergencies')} /> : null}
+        <SwitchField name="takesEmergencies" label={t('staff.takesEmergencies')} />
       </div>
-      {isNew ? null : <p className="hint">{t('phone.dutiesHelp')}</p>}
     </FormFrame>
   );
 }

@@ -7,9 +7,10 @@ import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { BulkTable } from '#web-admin/ui/bulk-table.tsx';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useLivePart } from '#web-admin/ui/live.ts';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
@@ -91,6 +92,35 @@ function Device({
   );
 }
 
+/** The agent who is logged in at the phone, and the node that offers it calls. */
+function SeatState({ seatId }: { readonly seatId: string }): ReactNode {
+  const { t, agent } = useTranslator();
+  return useLivePart(({ snapshot }) => {
+    const seat = snapshot?.seats.find((one) => one.seatId === seatId);
+    if (seat === undefined) return '';
+    const { agentId, state, node } = seat;
+    return [agentId && agent(agentId), codeText(t, 'seatState', state), node?.toUpperCase()]
+      .filter(Boolean)
+      .join(' · ');
+  });
+}
+
+/** Warns about departments served by only one node, so that the effect of a change is visible at once. */
+function OneSided(): ReactNode {
+  const { t, department } = useTranslator();
+  const { directory } = useSite();
+  return (directory.oneSided ?? []).map(({ departmentId, node, isOfEmergencies }) => (
+    <Notice
+      key={departmentId}
+      type="warning"
+      title={t(isOfEmergencies ? 'staff.oneSidedEmergencies' : 'staff.oneSided', {
+        department: department(departmentId),
+        node: node.toUpperCase(),
+      })}
+    />
+  ));
+}
+
 interface PhoneTableProps {
   readonly phones: readonly Phone[];
   readonly requests: readonly DeviceRequest[];
@@ -163,6 +193,7 @@ function PhoneTable({ phones, requests, edit }: PhoneTableProps): ReactNode {
             {refusalOf(phone)}
           </>
         )),
+        column(t('common.agent'), ({ id }) => <SeatState seatId={id} />),
         column(t('phone.encryption'), ({ media }) => t(`phoneMedia.${media}`)),
         column(t('phone.device'), (phone) => <Device phone={phone} requests={requests} />),
         column(t('common.actions'), (phone) =>
@@ -210,6 +241,7 @@ function Phones({ devices }: { readonly devices: DevicesView }): ReactNode {
   return (
     <>
       <BlockedAudioNotice />
+      <OneSided />
       {mayChange ? <OpenQuestions devices={devices} /> : null}
       {mayChange ? buttons : null}
       <Tabs

@@ -2,12 +2,14 @@
 import { Empty } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
+import { findForbiddenCombination } from '#cluster/schema/roles.ts';
 import { APPROVAL_READERS } from '#web-admin/auth/model/approval-actions.ts';
+import type { AccountView } from '#web-admin/auth/session-view.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { IMPORT_TIMEOUT_MS, ImportDialog } from '#web-admin/ui/import-dialog.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
@@ -51,6 +53,18 @@ function usePeople() {
       ]);
     },
   };
+}
+
+/** The founders combine separated roles until other users take over their extra ones. */
+function NotSeparated({ accounts }: { readonly accounts: readonly AccountView[] }): ReactNode {
+  const t = useTexts();
+  const names = accounts.flatMap(({ roles, isDisabled, displayName }) =>
+    isDisabled || findForbiddenCombination(roles).length === 0 ? [] : displayName,
+  );
+  const title = t('account.notSeparated', { names: names.join(', ') });
+  return (
+    names.length > 0 && <Notice type="warning" title={title} description={t('account.notSeparatedHelp')} />
+  );
 }
 
 function ListHead({
@@ -117,6 +131,7 @@ export default function PeoplePage(): ReactNode {
       {isList && <Unfinished reload={reload} />}
       {isList && confirmations !== undefined && <GroupConfirmation view={confirmations} done={reload} />}
       {query === undefined ? content() : <QueryResult query={query}>{content}</QueryResult>}
+      {isList && <NotSeparated accounts={query?.data ?? []} />}
       {edited !== undefined && (
         <PersonForm edited={edited} accounts={accounts} reload={reload} close={() => setEdited(undefined)} />
       )}

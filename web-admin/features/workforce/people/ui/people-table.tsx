@@ -10,7 +10,7 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { Slip } from '../../../platform/accounts/schemas.ts';
 import { RoleTags } from '../../../platform/accounts/ui/confirmations.tsx';
 import { SLIPS_TIMEOUT_MS, SlipsDialog } from '../../../platform/accounts/ui/slips.tsx';
-import { DepartmentsField, SkillsField } from '../../../telephony/agents/ui/seat-form.tsx';
+import { DepartmentsField, SkillsField } from '../../../telephony/phones/ui/duty-fields.tsx';
 import type { Agent, Person } from '../model/people.ts';
 import {
   changeDuties,

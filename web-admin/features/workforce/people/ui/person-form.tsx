@@ -10,7 +10,7 @@ import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useShowCode } from '../../../platform/accounts/ui/account-actions.tsx';
-import { DepartmentsField, SkillsField } from '../../../telephony/agents/ui/seat-form.tsx';
+import { DepartmentsField, SkillsField } from '../../../telephony/phones/ui/duty-fields.tsx';
 import { isSameSet, type Agent, type Person } from '../model/people.ts';
 import { changeAccount, mayEditAccounts, mayEditAgent, rolesOf, sharesDepartments } from './changes.ts';
 

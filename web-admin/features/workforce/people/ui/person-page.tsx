@@ -2,21 +2,19 @@
 import { Button, Card, Col, Row, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { useLocation } from 'wouter';
-import { isOperator } from '#appliance/business/base/model/supervised.ts';
 import { VERIFIERS } from '#appliance/business/workforce/qualifications/model/roles.ts';
 import { findSeatOf } from '#web-admin/site-state/model/own-seat.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
-import { ConfirmButton, DialogButton } from '#web-admin/ui/buttons.tsx';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
-import { Dialog, FactList, PageHead } from '#web-admin/ui/layout.tsx';
+import { FactList, PageHead } from '#web-admin/ui/layout.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { AccountActions } from '../../../platform/accounts/ui/account-actions.tsx';
 import { RoleTags } from '../../../platform/accounts/ui/confirmations.tsx';
-import { PhoneForm } from '../../../telephony/phones/ui/phone-form.tsx';
-import { useDevices } from '../../../telephony/phones/ui/use-devices.ts';
+import { DEVICE_READERS } from '../../../telephony/phones/model/roles.ts';
 import { AgentDetail } from '../../qualifications/ui/agent-detail.tsx';
 import { useOverview } from '../../qualifications/ui/parts.tsx';
 import type { Agent, Person } from '../model/people.ts';
@@ -91,26 +89,6 @@ function AccountPart({ person: { account, username }, reload }: PersonProps): Re
   );
 }
 
-function PhoneSettings({
-  seatId,
-  close,
-}: {
-  readonly seatId: string;
-  readonly close: () => void;
-}): ReactNode {
-  const t = useTexts();
-  const query = useDevices();
-  const phone = query.data?.phones.find(({ id }) => id === seatId);
-  if (phone !== undefined) return <PhoneForm phone={phone} onClose={close} />;
-  return (
-    query.isError && (
-      <Dialog title={t('people.editPhone')} close={close}>
-        <QueryResult query={query}>{() => null}</QueryResult>
-      </Dialog>
-    )
-  );
-}
-
 function AgentParts({ agent }: { readonly agent: Agent }): ReactNode {
   const { t, department, skill } = useTranslator();
   const { account: user, directory } = useSite();
@@ -118,10 +96,8 @@ function AgentParts({ agent }: { readonly agent: Agent }): ReactNode {
   const current = findSeatOf(seats, agent.id);
   const usual = directory.seats.find(({ id }) => id === agent.seatId);
   const isReachable = seats.some((seat) => seat.seatId === usual?.id && seat.isReachable);
-  const settings = usual && isOperator(user) && (
-    <DialogButton size="small" label={t('people.editPhone')}>
-      {(close) => <PhoneSettings seatId={usual.id} close={close} />}
-    </DialogButton>
+  const link = usual && hasRole(user, ...DEVICE_READERS) && (
+    <a href={`#/phones/${usual.extension}`}>{t('nav.phones')}</a>
   );
   return (
     <>
@@ -138,7 +114,7 @@ function AgentParts({ agent }: { readonly agent: Agent }): ReactNode {
           ]}
         />
       </Part>
-      <Part title={t('people.phone')} extra={settings}>
+      <Part title={t('people.phone')} extra={link}>
         <FactList
           items={[
             fact(
