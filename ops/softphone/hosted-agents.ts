@@ -47,6 +47,7 @@ export class HostedAgents {
     allCalls: () => this.#reports(),
     totals: () => sumUp(this.#reports()),
     now: () => this.#options.clock.monotonicMs(),
+    stall: () => this.#ticker.takeStallMs(),
     forgetEnded: () => [...this.#agents.values()].flatMap((agent) => agent.forgetEnded()),
     answer: ({ call }) => {
       this.#getCall(call).answer();

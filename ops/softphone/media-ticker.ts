@@ -16,6 +16,7 @@ export class MediaTicker {
   readonly #streams = new Set<Ticking>();
   #timer: Timer | undefined;
   #nextMs = 0;
+  #stallMs = 0;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -35,9 +36,17 @@ export class MediaTicker {
     this.#timer = undefined;
   }
 
+  /** Returns the longest delay of a tick since the last call, in ms. SIP messages of this process waited as long. */
+  takeStallMs(): number {
+    const stallMs = this.#stallMs;
+    this.#stallMs = 0;
+    return stallMs;
+  }
+
   /** Schedules by the clock rather than by tick count, so that late ticks are caught up immediately. */
   #run(): void {
     const nowMs = this.#clock.monotonicMs();
+    this.#stallMs = Math.max(this.#stallMs, nowMs - this.#nextMs);
     this.#nextMs = Math.max(this.#nextMs, nowMs - BEHIND_MS_MAX);
     for (; this.#nextMs <= nowMs; this.#nextMs += TICK_MS) for (const stream of this.#streams) stream.tick();
     if (this.#streams.size > 0) this.#arm();

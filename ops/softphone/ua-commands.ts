@@ -108,6 +108,8 @@ export type UaCommand =
   | { readonly do: 'totals' }
   /** Returns the time on the clock that reports use, which differs from the clocks of other processes. */
   | { readonly do: 'now' }
+  /** Returns the process's longest stall in ms since this was last asked. It is measured only while a call is up. */
+  | { readonly do: 'stall' }
   /** Forgets ended calls and returns their final reports. */
   | { readonly do: 'forgetEnded' }
   /** `report` returns the call report, `invite` the received INVITE, and `reinvite` the final status. */

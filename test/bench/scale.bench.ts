@@ -23,6 +23,10 @@ export const metrics: Metrics = {
   cpuMsPerCall: { unit: 'ms', help: 'the same with 300 agents, like all figures below' },
   ringMs: { unit: 'ms', help: 'time from the trunk INVITE to the INVITE at a free seat' },
   emergencyRingMs: { unit: 'ms', help: 'the same for emergency calls' },
+  phonesStallMs: {
+    unit: 'ms',
+    help: "longest stall of the simulated phones: the most of a ring's time that is not the node's",
+  },
   failedCalls: {
     unit: 'calls',
     help: 'rejected, dropped or not answered in their turn, including the warm-up',
@@ -62,8 +66,10 @@ function measureSite(context: BenchContext, agents: number) {
         await traffic.warmUp();
         await traffic.run(SETTLE_MS);
         log('measuring');
+        await phones.command({ do: 'stall' });
         return Promise.all([measureCpu(box, [], measuredMs, signal), traffic.run(measuredMs)]);
       });
+      const stallMs = (await phones.command({ do: 'stall' })) as number;
       const { length: waiting } = await box.requestCallControl('a', 'queue');
       await traffic.hangUpAll();
       // A node that has just started is not idle yet, so this comes last.
@@ -77,6 +83,7 @@ function measureSite(context: BenchContext, agents: number) {
       return {
         ...calls,
         waiting,
+        stallMs,
         failed: traffic.failures.length,
         unusedPercent: busy.get('unusedCorePercent') ?? NaN,
         cpuMs: perCall(busy) - perCall(idle),
@@ -101,6 +108,7 @@ export async function run(context: BenchContext): Promise<void> {
   add('cpuPerCallGrowthWithIdle', large.cpuWithIdleMs / small.cpuWithIdleMs);
   for (const ms of large.ringsMs.appointments) add('ringMs', ms);
   for (const ms of large.ringsMs.emergency) add('emergencyRingMs', ms);
+  add('phonesStallMs', large.stallMs);
   add('failedCalls', large.failed);
   add('waitingCalls', large.waiting);
   add('unusedCorePercent', large.unusedPercent);
