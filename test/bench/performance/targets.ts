@@ -296,7 +296,9 @@ export const SECTIONS: readonly Section[] = [
       "Both site nodes, with replication, and one unreplicated Asterisk 22 get the same calls into a queue of 110 agents. A ratio is Wardline's figure divided by " +
       "Asterisk's. Wardline's recordings are encrypted and replicated; Asterisk's are plain files. Three-minute calls are extrapolated from shorter ones. " +
       'Short calls arrive at 10 a second. A trial gives no ratios if more than 5% of its calls or audio fail, or its recordings are late or short. ' +
-      'A result is the median of five trials in which the two take turns, with its range. The targets for CPU time leave out the idle load.',
+      'A result is the median of five trials in which the two take turns, with its range. The targets for CPU time leave out the idle load. ' +
+      'We no longer pursue the targets for set-up and idle CPU. The store, rtpengine and Redis alone take 1.5 times Asterisk’s CPU for a set-up, and the busiest hour’s set-ups cost 2% of a core. ' +
+      'The idle load is mostly the checks that make a takeover fast. What could still be saved would put failover at risk.',
     targets: [
       {
         source: 'asterisk',
