@@ -17,6 +17,9 @@ const NEUTRAL = [
   ...'所在 所属 归属 隶属 工作 当前 现 本人 个人 常用 默认 主要 名称 名 号码 号 码 组 列表 的'.split(' '),
   ...'name number no list group default current primary assigned of the'.split(' '),
 ];
+/** What a remark may say about filling a column in. Any other word, as in 电话（家属）, may change the heading's meaning. */
+const INSTRUCTIONS =
+  /(?:如|例|格式|e\.g|format).*|[必选可][填选空]|本人|[位是否男女岁年月日时分秒]|required|optional|digits|yes|no|\b[ymdhs]+\b|\P{L}/gisu;
 const HEADING_LENGTH_MAX = 64;
 /** Ranks below every name. */
 const CONTAINED = 1000;
@@ -53,11 +56,12 @@ export function headingMatcher(
     const whole = plainText(heading.slice(0, HEADING_LENGTH_MAX));
     // A remark, as in 手机号（必填）, is no part of the name, and neither is the 是否 of a question.
     const text = whole.replaceAll(/^是否|[(【\n].*/gs, '');
-    const name = exact.get(foldKeyword(whole)) ?? exact.get(foldKeyword(text));
+    const isPlain = (/[(【\n].*/s.exec(whole)?.[0] ?? '').replaceAll(INSTRUCTIONS, '') === '';
+    const name = exact.get(foldKeyword(whole)) ?? (isPlain ? exact.get(foldKeyword(text)) : undefined);
     if (name !== undefined) return { keys: [name.key], rank: name.rank };
     const units = spaced(text);
     const found = [...new Set(units.match(words)?.flatMap((word) => keys.get(word) || []))];
-    const isClear = found.length === 1 && units.replaceAll(words, '') === '';
+    const isClear = isPlain && found.length === 1 && units.replaceAll(words, '') === '';
     return { keys: found, ...(isClear && { rank: CONTAINED }) };
   };
 

@@ -37,6 +37,8 @@ cases(
     ['is in English', 'Patient name|Current department|MACs', 'name|department|mac'],
     ['has a name only within a word', 'Pharmacy|Update', '|'],
     ["may be another person's number", '家属电话|紧急联系人手机', 'number?|number?'],
+    ["may be another person's by its remark", '电话（家属，必填）|Name (guardian)', 'number?|name?'],
+    ['has remarks on the format', '手机（11位）|日期(YYYY-MM-DD)|科室【如：内科】', 'number|date|department'],
     ['may be another date', '出生日期|Date of birth', 'date?|date?'],
     ['may be about the field', '电话是否接通|原科室', 'number?|department?'],
     ['names two fields', '医生电话', 'doctor?number?'],
