@@ -28,7 +28,7 @@ export const his = defineFeature(NEEDS, {
   hooks: (parts) => ({
     inUse: {
       his: `SELECT 1 FROM config_versions WHERE kind = 'interfaces'
-        UNION ALL SELECT 1 FROM his_patients`,
+        UNION ALL SELECT 1 FROM his_files`,
     },
     upgradeChecks: { interfaces: checkInterfaces(parts) },
   }),
