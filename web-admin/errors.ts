@@ -388,9 +388,9 @@ export const panelErrors = defineErrors({
   },
   PANEL_RECORDING_UNAVAILABLE: {
     message: 'no recorder can supply the recording: {problem}',
-    action: 'Check the recorders and the S3 storage on the Overview page, then try again.',
+    action: 'Check the recorders and the S3 storage under Alerts, then try again.',
     retryable: true,
-    page: { zh: '暂时无法从任何录音服务读取此录音，请查看“总览”页的告警后重试。' },
+    page: { zh: '暂时无法从任何录音服务读取此录音，请查看告警后重试。' },
   },
   PANEL_VAULT_UNAVAILABLE: {
     message: 'no key vault can decrypt the recording: {problem}',
@@ -555,11 +555,11 @@ export const panelErrors = defineErrors({
   },
   PANEL_NO_RECORDER: {
     message: 'no recorder is responding',
-    action: 'Check the alarms on the overview, and try again when a recorder is back.',
+    action: 'Check the alarms, and try again when a recorder is back.',
     retryable: true,
     page: {
-      en: 'No recorder is responding. Check the alarms on the overview, and try again.',
-      zh: '所有录音服务均无响应。请查看总览页的告警后重试。',
+      en: 'No recorder is responding. Check the alarms, and try again.',
+      zh: '所有录音服务均无响应。请查看告警后重试。',
     },
   },
   PANEL_NODE_UNAVAILABLE: {

@@ -25,7 +25,7 @@ groups:
           severity: critical
         annotations:
           summary: 'Critical alarm {{ $labels.code }} {{ $labels.source }}'
-          description: 'Open the overview in the panel for the next action.'
+          description: 'Open the panel for the next action.'
       - alert: WardlineWarningAlarm
         expr: max by (job, code, source) (wardline_alarms{severity="warning"}) > 0
         for: 5m
@@ -33,7 +33,7 @@ groups:
           severity: warning
         annotations:
           summary: 'Alarm {{ $labels.code }} {{ $labels.source }}'
-          description: 'Open the overview in the panel for the next action.'
+          description: 'Open the panel for the next action.'
       - alert: WardlineServiceDown
         expr: wardline_service_up == 0
         for: 2m

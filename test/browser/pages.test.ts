@@ -56,11 +56,12 @@ spec('wall board', { deadlineMs: 60_000 }, (it, before) => {
     for (const language of ['zh', 'en']) {
       await pages.setLanguage(language);
       for (const count of [0, 2, 6]) {
-        await pages.show({ alarms: exampleAlarms(count, Date.now() - DAY_MS) });
+        const alarms = exampleAlarms(count, Date.now() - DAY_MS);
+        await pages.show({ alarms: alarms.map((one) => ({ ...one, code: 'emergencyUnstaffed' })) });
         await pages.page
           .locator('.wall-alarm')
           .nth(Math.min(count, 3) - 1)
-          .or(pages.page.locator('.calm'))
+          .or(pages.page.locator('.site-light-good'))
           .waitFor();
         for (const [width, height] of SCREENS)
           for (const cut of await findClipped(pages.page, width, height))
@@ -96,10 +97,11 @@ spec('wall board', { deadlineMs: 60_000 }, (it, before) => {
     });
   });
 
-  it('shows an alarm whose code only a newer release knows', async () => {
+  it('shows the site as one lamp, also for an alarm that only a newer release knows', async () => {
     const [alarm] = exampleAlarms(1, Date.now());
     await pages.show({ alarms: [{ ...alarm!, code: 'meteorite' }] });
-    assert.match(await pages.page.locator('.wall-alarm').innerText(), /meteorite/);
+    await pages.page.locator('.site-lamp', { hasText: 'Critical alarms: 1' }).waitFor();
+    assert.not.match(await pages.page.locator('.wall').innerText(), /meteorite|10\.77/);
   });
 
   it('reloads automatically after a rendering error', async () => {
@@ -132,12 +134,12 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
     t.defer(() => pages.close());
   });
 
-  it('keep the overview visible when the chart fails to load, and load the chart on retry', async () => {
+  it('keep the wall board visible when the chart fails to load, and load the chart on retry', async () => {
     const { page } = pages;
     await page.route('**/today-chart-*.js', (route) => route.abort());
     // The page would reload by itself once its node passes a health check.
     await page.route('**/healthz', (route) => route.abort());
-    await pages.goTo('overview');
+    await pages.goTo('wall');
     await page.getByText('趋势图', { exact: false }).waitFor();
     await page.locator('.queue').first().waitFor();
     assert.ok(await page.getByRole('alert').getByText('趋势图').isVisible());
@@ -148,7 +150,7 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
     await page.unroute('**/healthz');
   });
 
-  it("show times with their date, in the hospital's time zone", async () => {
+  it("show times with their date, in the hospital's time zone", async (t) => {
     const { page } = pages;
     const test = {
       number: '01065129120',
@@ -162,7 +164,10 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
     };
     await pages.goTo('trunks', { tests: [test] });
     await page.getByText('2026-01-03 04:00:00').waitFor();
-    await pages.goTo('overview');
+    // At this size the board is not scaled, so the pointer's position needs no correction.
+    await page.setViewportSize({ width: 1600, height: 900 });
+    t.defer(() => page.setViewportSize({ width: 1280, height: 720 }));
+    await pages.goTo('wall');
     const chart = page.locator('.chart');
     await chart.locator('canvas').waitFor();
     await waitFor("the chart tooltip shows the hour in the hospital's time zone", async () => {
@@ -180,9 +185,9 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
         return title === wanted || notYet(title);
       });
     await pages.goTo('calls');
-    await isNamed('通话 · Wardline');
+    await isNamed('监控台 · Wardline');
     await pages.show({ emergencies: { waiting: 1, talking: 0, oldestWallMs: Date.now() } });
-    await isNamed('● 通话 · Wardline');
+    await isNamed('● 监控台 · Wardline');
   });
 
   it('offer to take responsibility for an emergency whose callback failed, and hide the symptom field', async () => {
@@ -265,8 +270,8 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
     await page.locator('.my-state').waitFor();
     await page.clock.fastForward(MINUTE_MS);
     await waitFor('the session is renewed', () => renewals === 1 || notYet(renewals));
-    await page.evaluate('location.hash = "/overview"');
-    await page.locator('.queue').first().waitFor();
+    await page.evaluate('location.hash = "/nodes"');
+    await page.locator('.site-nodes').waitFor();
     await page.clock.fastForward(MINUTE_MS);
     assert.is(renewals, 1);
   });

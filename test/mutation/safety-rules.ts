@@ -54,6 +54,8 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/call-control/cdr/outbox-emergencies.ts',
       'cluster/store/emergency-rows.ts',
       'web-admin/features/channels/emergencies/',
+      'web-admin/site-state/model/alarm-audience.ts',
+      'web-admin/site-state/model/group-alarms.ts',
     ],
   },
   identity: {

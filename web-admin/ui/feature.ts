@@ -28,6 +28,8 @@ export interface Screens {
   /** The first screen. It opens a session, and then renders `LoggedInApp`. */
   readonly gate: ComponentType<ThemeProps>;
   readonly wall: ComponentType;
+  /** The user's alarms and to-dos, above the home page and in the status light's drawer. */
+  readonly attention: ComponentType;
   /** The wizard of a new machine. */
   readonly setup: ComponentType;
 }
@@ -53,6 +55,8 @@ export interface Page extends Placement {
   readonly listsPatients?: true;
   /** The page shows live site state. */
   readonly isLive?: true;
+  /** The page begins with the user's alarms and to-dos, even if it is not that user's home. */
+  readonly hasAttention?: true;
   /** Roles whose menu lists the page. Other roles still reach it by a link, for example from an alarm, and by Ctrl-K. */
   readonly menuRoles?: readonly string[];
   readonly about?: TextKey;

@@ -5,9 +5,8 @@ import { Suspense, useEffect, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import { isWallBoard } from '#appliance/business/base/model/roles.ts';
 import { findRedirect, hasHome } from '../navigation/model/plan-menu.ts';
-import { decideLight } from '../site-state/model/decide-light.ts';
 import { decideReadOnly } from '../site-state/model/decide-read-only.ts';
-import { durationText, timeText, useNow, useTimeOfDay } from './clock.ts';
+import { timeText, useTimeOfDay } from './clock.ts';
 import { useTexts } from './i18n.tsx';
 import { LanguageButton } from './language-button.tsx';
 import { LinkStrip } from './link-strip.tsx';
@@ -15,6 +14,7 @@ import { useLive, useLivePart } from './live.ts';
 import { HelpButton } from './manual/help-link.tsx';
 import { PageGuard } from './page-guard.tsx';
 import { useSite } from './site-context.ts';
+import { SiteLight } from './site-light.tsx';
 import { StaleOverlay } from './stale-overlay.tsx';
 import type { Page, ThemeProps } from './feature.ts';
 import { useTitle } from './use-title.ts';
@@ -41,30 +41,6 @@ function ReadOnlyStrip(): ReactNode {
     <div className="strip strip-warn" role="status">
       {t(`unsaved.${unsaved.code}`, { nodes: unsaved.nodes.join(', ').toUpperCase() })}
     </div>
-  );
-}
-
-/** The status light on every page, which shows the site's most severe condition. */
-function SiteLight(): ReactNode {
-  const t = useTexts();
-  const { snapshot, link } = useLive();
-  const nowMs = useNow();
-  const [, navigate] = useLocation();
-  const light = decideLight(link === 'open' ? snapshot : undefined);
-  const { severity } = light;
-  const count = 'count' in light ? light.count : 0;
-  const time = light.severity === 'emergency' ? durationText(nowMs - light.sinceWallMs) : '';
-  return (
-    <button
-      type="button"
-      className={`site-light site-light-${severity}`}
-      onClick={() => {
-        navigate('/overview');
-      }}
-    >
-      <span className={`dot dot-${severity}`} aria-hidden="true" />
-      {t(`light.${severity}`, { count, time })}
-    </button>
   );
 }
 
@@ -156,7 +132,7 @@ export function Frame({ isDark, setDark }: ThemeProps): ReactNode {
   const { account } = useSite();
   const { strips, screens, redirects } = getInstalled();
   const [location, navigate] = useLocation();
-  const [, name = ''] = location.split('/');
+  const [, name = '', detail] = location.split('/');
   const isOnWall = isWallBoard(account.roles);
   useEffect(() => {
     // Redirect wall board accounts to the wall page, which keeps its stream even while hidden.
@@ -166,7 +142,11 @@ export function Frame({ isDark, setDark }: ThemeProps): ReactNode {
   if (home === undefined) throw new Error('no feature declares a page for every role');
   const formerly = findRedirect(redirects, location.slice(1));
   // A role that lives in no entry starts on the first one, which may belong to an optional feature.
-  const landing = name === '' && !isOnWall && (isKnown || hasHome(account.roles)) ? home.route : undefined;
+  // Up to release 1.3, every role began at `overview`.
+  const landing =
+    ['', 'overview'].includes(name) && !isOnWall && (isKnown || hasHome(account.roles))
+      ? home.route
+      : undefined;
   const moved = formerly ?? landing;
   useEffect(() => {
     // The history entry may carry an action (page-action.tsx).
@@ -175,7 +155,9 @@ export function Frame({ isDark, setDark }: ThemeProps): ReactNode {
   const [route] = moved?.split('/') ?? [name];
   const page = useAllowedPages().find((one) => one.route === route) ?? home;
   useMenuRefresh(page);
-  useUrgentPage(page === home || page.route === 'overview');
+  useUrgentPage(page === home);
+  // The workspace has no room to spare, and the address of one record shows that record alone.
+  const hasAttention = (page.hasAttention ?? page === home) && page.route !== 'seat' && detail === undefined;
   const isWall = name === 'wall' || isOnWall;
   useTitle(t(isWall ? 'overview.wall' : page.title));
   if (isWall)
@@ -200,6 +182,11 @@ export function Frame({ isDark, setDark }: ThemeProps): ReactNode {
         ))}
         {page.route !== 'seat' && <PageTabs current={page} />}
         <Layout.Content className="content" role="main">
+          {hasAttention && (
+            <PageGuard>
+              <screens.attention />
+            </PageGuard>
+          )}
           {formerly === undefined && <Content key={page.route} page={page} />}
         </Layout.Content>
       </Layout>

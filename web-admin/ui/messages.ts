@@ -92,10 +92,8 @@ export const shellMessages = {
   'nav.label': { en: 'Main navigation', zh: '主导航' },
   'nav.open': { en: 'Open the menu', zh: '打开菜单' },
   'nav.tabs': { en: 'Pages of this section', zh: '本栏目的页面' },
-  'nav.overview': { en: 'Overview', zh: '总览' },
-  'nav.calls': { en: 'Calls', zh: '通话' },
   'nav.seat': { en: 'My seat', zh: '我的坐席' },
-  'nav.nodes': { en: 'Nodes', zh: '节点' },
+  'nav.nodes': { en: 'Status and nodes', zh: '状态与节点' },
   'nav.routing': { en: 'Routing', zh: '路由' },
   'nav.trunks': { en: 'Trunks', zh: '中继' },
   'nav.prompts': { en: 'Prompts', zh: '提示音' },
@@ -153,6 +151,8 @@ export const shellMessages = {
   },
 
   'light.unknown': { en: 'Status unknown', zh: '状态未知' },
+  'light.title': { en: 'Alarms and to-dos', zh: '告警与待办' },
+  'light.others': { en: 'No alarms for you', zh: '暂无需您处理的告警' },
   'light.good': { en: 'Healthy', zh: '运行正常' },
   'light.emergency': {
     en: 'Emergency waiting: {count}, longest {time}',

@@ -148,19 +148,20 @@ spec('conversations in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await scene.queueChat('late', '这个药饭前吃还是饭后吃');
     await scene.setSeats('ready', 'talking');
     await scene.dispatch(['1001', '1002']);
-    await inspect('conversations', 'conversations', () => page.locator('tbody .plain-link').nth(4).waitFor());
+    await inspect('conversations', 'conversations', () =>
+      page.locator('.console-lists tbody .plain-link').nth(3).waitFor(),
+    );
     await page
-      .getByRole('row', { name: /Emergency.*李娜/ })
+      .getByRole('row', { name: /李娜.*Emergency/ })
       .locator('.plain-link')
       .click();
     await log().getByText('胸口疼').waitFor();
     await press('Escape');
-    await page.getByRole('tab', { name: 'Agent limits' }).click();
-    await page.getByRole('button', { name: 'Change limit' }).first().click();
+    await page.getByTitle('Change limit').first().click();
     await page.getByRole('spinbutton').fill('5');
     await page.getByRole('button', { name: 'Save' }).click();
-    await page.getByRole('cell', { name: '5', exact: true }).waitFor();
-    await page.getByRole('tab', { name: 'Canned replies' }).click();
+    await page.getByRole('button', { name: '/ 5' }).waitFor();
+    await pages.goTo('canned-replies');
     await page.getByRole('button', { name: 'Edit Pharmacy' }).click();
     await page.getByRole('button', { name: 'Add a reply' }).click();
     await page.getByRole('textbox', { name: 'Title' }).fill('取药');

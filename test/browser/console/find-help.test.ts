@@ -46,7 +46,7 @@ spec('finding help', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it("opens a page's guide with one click, with its pictures", async () => {
-    await pages.goTo('overview');
+    await pages.goTo('settings');
     const tab = await openGuide('导航与查找', () => link(pages.page, '帮助').click());
     assert.ok(await tab.evaluate<boolean>('document.images[0].naturalWidth > 0'));
     assert.equal(await findViolations(tab), []);
@@ -60,6 +60,7 @@ spec('finding help', { deadlineMs: 120_000 }, (it, before) => {
     await pages.goTo('overview', {
       alarms: [{ alarmId: 'quorum', code: 'noQuorum', severity: 'critical', params: {} }],
     });
+    await pages.page.locator('.alarms summary').click();
     const tab = await openGuide('故障时的行为', () => link(pages.page, '查看手册').click());
     assert.match(await tab.locator('h2:target').innerText(), '数据库');
     await tab.close();

@@ -20,23 +20,10 @@ spec('the first screen of the panel', { deadlineMs: 120_000 }, (it, before) => {
     t.defer(() => pages.close());
   });
 
-  it('has the site and its figures on Overview', async () => {
-    await pages.goTo('overview');
-    const hidden = await findBelowFold(
-      pages.page,
-      '.emergency',
-      '.carrier',
-      '.node-box',
-      '.figures > :first-child',
-    );
-    await pages.page.screenshot(shotOf('overview'));
-    assert.equal(hidden, []);
-  });
-
   it('has every node on Nodes, and unfolds the services of one that has a fault', async () => {
     const { page } = pages;
     await pages.goTo('nodes');
-    const hidden = await findBelowFold(page, '.site-nodes > .ant-card');
+    const hidden = await findBelowFold(page, '.site-figures', '.site-nodes > .ant-card');
     await page.screenshot(shotOf('nodes'));
     assert.equal(hidden, []);
     const [first, ...others] = exampleSnapshot(Date.now()).nodes;

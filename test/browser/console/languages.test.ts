@@ -33,19 +33,19 @@ spec("the panel's languages", { deadlineMs: 60_000 }, (it) => {
     const fetched: string[] = [];
     page.on('request', (request) => fetched.push(...(/(?<=\/texts-)\w+/.exec(request.url()) ?? [])));
     await pages.goTo('overview');
-    await page.getByRole('heading', { name: zh['nav.overview'] }).waitFor();
+    await page.getByRole('heading', { name: zh['nav.nodes'] }).waitFor();
     assert.equal(fetched, ['zh']);
 
     await page.route('**/texts-en-*', (route) => route.abort(), { times: 1 });
     await page.getByRole('button', { name: 'English' }).click();
     await page.locator('.ant-message').getByText(zh['error.NO_ANSWER']).waitFor();
     await page.getByRole('button', { name: 'English' }).click();
-    await page.getByRole('heading', { name: en['nav.overview'] }).waitFor();
+    await page.getByRole('heading', { name: en['nav.nodes'] }).waitFor();
 
     fetched.length = 0;
     await page.reload();
     await pages.show({});
-    await page.getByRole('heading', { name: en['nav.overview'] }).waitFor();
+    await page.getByRole('heading', { name: en['nav.nodes'] }).waitFor();
     assert.equal(fetched, ['en']);
   });
 });

@@ -151,8 +151,8 @@ async function search(text: string): Promise<string[]> {
   return page.locator('.finder-title').allInnerTexts();
 }
 
-async function readTodos(): Promise<string> {
-  const list = pages.page.locator('.todo:not(:has(li[hidden])) .ant-card-body');
+async function readTodos(within = 'main'): Promise<string> {
+  const list = pages.page.locator(`${within} .todo:not(:has(li[hidden])) .ant-card-body`);
   return (await list.innerText()).replaceAll(/\s+/g, ' ');
 }
 
@@ -254,8 +254,9 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     for (const role of STAFF) {
       await logIn([role], 'overview');
       await show({ alarms: [OVERDUE] });
-      await pages.page.getByText('定时演练已逾期').waitFor();
-      const seen = [await readTodos()];
+      await pages.page.locator('.site-light', { hasText: '告警' }).click();
+      const seen = [await readTodos('.ant-drawer')];
+      await pages.page.locator('.ant-drawer-close').click();
       // These list the pages, the actions, the agents and phones, the latest tickets, and another department's ticket.
       for (const text of ['', '新增', '0', '#', '#2']) seen.push(...(await search(text)));
       for (const text of Object.keys(expected).filter((one) => seen.join().includes(one)))
@@ -349,6 +350,7 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     await page.setViewportSize(PHONE);
     await logIn(['dutyManager']);
     await show({ alarms: [OVERDUE] });
+    await page.locator('.alarms summary').click();
     await button('确认告警').waitFor();
     await readTodos();
     await inspect('phone-overview');
@@ -376,7 +378,7 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     const outage = { node: 'd', alarms: [SITE_DOWN] };
     await page.setViewportSize(PHONE);
     await logIn(['auditor'], 'overview', outage);
-    await page.locator('.todo').waitFor();
+    await page.locator('.todo').waitFor({ state: 'attached' });
     await logIn(['operations'], 'approvals', outage);
     await page.getByText('灾备站点（节点 D）提供').waitFor();
     await heading('审批').waitFor();
@@ -386,7 +388,7 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     await tap(button('提交'));
     await button('撤回').waitFor();
     await page.locator('.site-light').click();
-    await heading('总览').waitFor();
+    await page.getByRole('dialog').locator('.alarms .ant-alert').waitFor();
     await logIn(['dutyManager'], '', outage, 'en');
     await button('Approve').waitFor();
     await inspect('phone-promotion');

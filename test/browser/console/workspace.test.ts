@@ -294,7 +294,7 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
   it("asks for the agent's own view of the site only while it is open", async () => {
     const until = (url: string) =>
       waitFor(url, async () => (await pages.page.evaluate('globalThis.streamUrl')) === url);
-    await pages.page.evaluate("location.hash = '#/overview'");
+    await pages.page.evaluate("location.hash = '#/supervisor'");
     await until('/api/stream?format=compact');
     await pages.page.evaluate("location.hash = '#/seat'");
     await until('/api/stream?format=compact&view=seat');

@@ -53,7 +53,7 @@ spec('long requests in a browser', { deadlineMs: 120_000 }, (it, before) => {
       await pages.setLanguage(language);
       await pages.show({ atWallMs: WALL_MS });
       // Only a page that has started can show the strip.
-      await page.locator('.queue').first().waitFor();
+      await page.locator('.site-nodes').waitFor();
       const end = await overloadPanel(panel);
       await pages.goTo('risk', { atWallMs: WALL_MS });
       const strip = page.getByRole('status').filter({ hasText: busy });

@@ -65,16 +65,10 @@ spec('the Phones page of a new site', { deadlineMs: 120_000 }, (it) => {
       ['en', 'Admit this audio', 'Networks and policy'],
     ] as const) {
       await pages.setLanguage(language);
-      for (const route of ['overview', 'phones']) {
-        await pages.goTo(route, { alarms });
-        await page.getByRole('heading', { level: 1 }).waitFor();
-        await page
-          .getByRole('button', { name: route === 'phones' ? title : admit })
-          .first()
-          .waitFor();
-        await page.getByRole('button', { name: admit }).waitFor();
-        await page.screenshot({ path: `${SHOTS}/blocked-audio-${route}-${language}.png` });
-      }
+      await pages.goTo('', { alarms });
+      await page.locator('.alarms a.ant-btn').click();
+      await page.getByRole('button', { name: admit }).waitFor();
+      await page.screenshot({ path: `${SHOTS}/blocked-audio-phones-${language}.png` });
       assert.equal(await findViolations(page), []);
       await page.getByRole('button', { name: title }).first().click();
       await page.getByRole('dialog').waitFor();

@@ -7,7 +7,7 @@ import { openPanel } from '#test/support/panel/open-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { MESSAGES } from '#web-admin/manifests.js';
+import { ALARM_CODES } from '#test/support/panel/alarm-codes.js';
 import { createManualSearch, type ManualSection } from '#web-admin/manual/model/search.js';
 import { findTopicPath } from '#web-admin/manual/model/topics.js';
 
@@ -46,9 +46,7 @@ spec('the manual', { deadlineMs: 60_000 }, (it) => {
     const pages = list(FEATURES, '/ui/feature.ts')
       .flatMap((path) => [...readFileSync(`${FEATURES}/${path}`, 'utf8').matchAll(/\broute: '([\w-]+)'/g)])
       .map(([, route]) => `page.${route}`);
-    const alarms = Object.keys(MESSAGES.en).flatMap(
-      (key) => /^alarm\.(?!unknown).*(?=\.next$)/.exec(key)?.[0] ?? [],
-    );
+    const alarms = ALARM_CODES.map((code) => `alarm.${code}`);
     assert.ok(pages.length > 50 && alarms.length > 150);
     const topics = ['page.login', ...pages, ...alarms, ...ROLES.map((role) => `role.${role}`)];
     const paths = (['en', 'zh'] as const).flatMap((language) =>

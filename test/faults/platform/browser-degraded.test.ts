@@ -49,7 +49,7 @@ spec('panel during node failures', { deadlineMs: 240_000 }, (it, before) => {
   it('is reachable by host name and accepts the one-time code printed by any node', async () => {
     await browser.page.goto(PANEL);
     key = await browser.createFirstAccount(await readFirstCode(box, 'b'));
-    await browser.page.locator('.queue').first().waitFor();
+    await browser.page.locator('.site-nodes').waitFor();
     assert.match(await browser.page.locator('.served').innerText(), /节点 A/);
     assert.equal(browser.errors, []);
   });
@@ -61,7 +61,8 @@ spec('panel during node failures', { deadlineMs: 240_000 }, (it, before) => {
     await lab.openCarrier();
     await Promise.all([box.kill('b'), box.kill('d')]);
     await page.locator('.strip', { hasText: `${UNSAVED}：节点 B, D 离线` }).waitFor();
-    await page.getByText('灾备站点（节点 D）离线').waitFor();
+    await page.getByText('灾备站点（节点 D）离线').first().waitFor();
+    await browser.goTo('wall');
     const call = await lab.trunk.call('carrier', EMERGENCY);
     await page.locator('.emergency-waits').waitFor();
     await browser.screenshot('no-quorum');

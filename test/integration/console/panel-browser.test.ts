@@ -26,10 +26,8 @@ const WINDOWS = [
   [1440, 900],
 ] as const;
 const ROUTES = [
-  'overview',
   'supervisor',
-  'conversations',
-  'calls',
+  'canned-replies',
   'qualifications',
   'quality',
   'people',
@@ -133,8 +131,8 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     key = await browser.beginFirstAccount(await readFirstCode(box, 'a'));
     violations.push(await browser.findViolations());
     await browser.submitTotpCode(key);
-    await page.locator('.queue').first().waitFor();
-    assert.is(await page.locator('h1').first().innerText(), '总览');
+    await page.locator('.site-nodes').waitFor();
+    assert.is(await page.locator('h1').first().innerText(), '状态与节点');
     assert.match(await page.locator('.served').innerText(), /节点 A/);
     assert.equal(browser.errors, []);
     assert.equal(violations, [[], []]);
@@ -192,7 +190,7 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     const violations = await browser.findViolations();
     await keyboard.type(await browser.nextCode(key));
     await keyboard.press('Enter');
-    await page.locator('.queue').first().waitFor();
+    await page.locator('.site-nodes').waitFor();
     await browser.tabTo('.menu a[href="#/settings"]');
     await keyboard.press('Enter');
     await page.locator('.settings-rows').first().waitFor();
@@ -208,6 +206,7 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     const phone = await lab.plugIn('8005');
     await lab.logIn(phone, '1005');
     await lab.openCarrier();
+    await browser.goTo('wall');
     await page.getByText('空闲 1', { exact: false }).first().waitFor();
     const id = await lab.trunk.call('carrier', '01065129000');
     await lab.until(
@@ -244,8 +243,9 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByLabel('非紧急情况').check();
     await page.getByRole('button', { name: '保存', exact: true }).click();
     await page.getByText('暂无未关闭的急救事件').waitFor();
-    await browser.goTo('overview');
+    await browser.goTo('wall');
     await page.getByText('暂无急救来电').waitFor();
+    await browser.goTo('nodes');
   });
 
   it('finds a past call, describes its steps in plain language, and exports the results as CSV', async () => {
@@ -439,7 +439,7 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByRole('row', { name: /B → A\s*计划.*\s1\s0\s/ }).waitFor();
     await talk();
     await browser.screenshot('moved');
-    await browser.goTo('calls');
+    await browser.goTo('supervisor');
     await page.getByRole('button', { name: '13800138077' }).click();
     const details = page.getByRole('dialog');
     await details.getByText(SERVICE_ADDRESSES.b).waitFor();
@@ -533,7 +533,7 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await browser.goTo('overview');
     await page.getByRole('button', { name: 'English' }).click();
     await page.getByRole('button', { name: 'Light' }).click();
-    await page.getByRole('heading', { name: 'Overview', level: 1 }).waitFor();
+    await page.getByRole('heading', { name: 'Status and nodes', level: 1 }).waitFor();
     const { agents } = parseExampleCalls(box.site).telephony;
     const names = new RegExp(agents.map(({ name }) => name).join('|'), 'g');
     const wrong: unknown[] = [];
@@ -566,7 +566,7 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.locator('.strip:not([role=note])').waitFor({ timeout: 20_000 });
     await page.getByText('页面已从节点 A 切换到节点 B', { exact: false }).waitFor({ timeout: 30_000 });
     await page.getByText('节点 A 离线', { exact: true }).first().waitFor({ timeout: 10_000 });
-    const holder = page.locator('.node-box', { hasText: '10.77.0.11' }).filter({ hasText: /B\s*院内/ });
+    const holder = page.locator('.site-nodes > *', { hasText: '10.77.0.11' }).filter({ hasText: /B\s*院内/ });
     await holder.waitFor();
     await browser.screenshot('node-dead');
     const mark = await page.evaluate(() => (globalThis as unknown as { mark?: number }).mark);
@@ -575,8 +575,6 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
       browser.errors.splice(0).filter((error) => !LOST.test(error)),
       [],
     );
-    await browser.goTo('nodes');
-    await browser.screenshot('nodes-dead');
     await box.powerOn('a');
     await page
       .getByText('节点 A 离线', { exact: true })

@@ -128,7 +128,7 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
     t.defer(() => first().close());
     await li.page.goto(URL_NAMED);
     await li.createFirstAccount(await readFirstCode(box, 'a'));
-    await li.page.locator('h1', { hasText: '总览' }).waitFor();
+    await li.page.locator('h1', { hasText: '状态与节点' }).waitFor();
     devices = await Devices.open(li);
   });
 

@@ -70,7 +70,7 @@ spec('alerts on a whole site', { deadlineMs: 280_000 }, (it) => {
         .first()
         .click({ timeout: 1000 })
         .catch(() => undefined);
-      return page.locator('.queue').first().isVisible();
+      return page.locator('.site-light').isVisible();
     };
     await waitFor('the DR node accepts the demo login', isLoggedIn, SLOW);
     await addChannel(browser);
@@ -106,6 +106,7 @@ spec('alerts on a whole site', { deadlineMs: 280_000 }, (it) => {
     await Promise.all([box.kill('a'), box.kill('b')]);
     await waitFor('the DR node reports', () => received.includes('d raised primarySiteDown'), SLOW);
     await browser.goTo('overview');
+    await page.locator('.alarms summary').first().click();
     await page.getByRole('button', { name: '确认告警' }).first().click();
     await page.getByLabel('备注').fill('UPS 故障，已通知电工');
     await page.getByRole('dialog').getByRole('button', { name: '确认告警' }).click();

@@ -100,8 +100,8 @@ spec('demo call', { deadlineMs: 180_000 }, (it, before) => {
 
   it('shows the hospital to the duty manager', async (t) => {
     const panel = await followLink(t, page, 'Watch the hospital');
-    await panel.locator('.chart canvas').first().waitFor();
-    assert.is(await panel.getByRole('heading', { name: 'Overview', level: 1 }).count(), 1);
+    await panel.locator('.console-queues').waitFor();
+    assert.is(await panel.getByRole('heading', { name: 'Console', level: 1 }).count(), 1);
   });
 
   it('plays the recording of the first call after a request and an approval', async (t) => {

@@ -24,7 +24,7 @@ const LANGUAGES = Object.entries({ en: '', zh: '.zh-CN' });
 const PAGES = ['nodes', 'routing', 'phrases', 'overview', 'wall'];
 /** Stores only what changes between frames. */
 const GIF = ['+dither', '-layers', 'OptimizeFrame', '-layers', 'OptimizeTransparency', '-loop', '0'];
-const WITH_CHART = ['overview', 'wall'];
+const WITH_CHART = ['wall'];
 /** Lets a page start its requests, so that its placeholders can be waited for. */
 const SETTLE_MS = 1000;
 /** The pages show a queue. The power cut needs a free agent. */

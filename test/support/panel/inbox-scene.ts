@@ -84,7 +84,8 @@ export async function openInboxScene(t: TestContext, store: StorePort, panel: Op
   const { show } = await prepareScreenPop(panel);
   const { departments, numberPlan } = routing;
   const { dispositions } = telephony;
-  answers.set('directory', { ...EXAMPLE_DIRECTORY, departments, agents: AGENTS, dispositions, numberPlan });
+  const agents = AGENTS.map((agent) => ({ skills: [], ...agent }));
+  answers.set('directory', { ...EXAMPLE_DIRECTORY, departments, agents, dispositions, numberPlan });
   const state = {
     node: 'a',
     settings: dispatchSettingsOf(telephony, routing),

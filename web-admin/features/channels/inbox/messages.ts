@@ -3,19 +3,8 @@ import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.conversations': { en: 'Conversations', zh: '在线会话' },
-  'inbox.list': { en: 'Chats and SMS', zh: '会话列表' },
-  'inbox.none': {
-    en: 'No chat or SMS has reached your departments yet.',
-    zh: '您的科室还没有转人工的在线咨询或短信。',
-  },
-  'inbox.conversation': { en: 'Conversation', zh: '会话' },
-  'inbox.department': { en: 'Department', zh: '科室' },
-  'inbox.queuedAt': { en: 'Queued at', zh: '排队时间' },
   'inbox.unanswered': { en: 'Waiting for a reply', zh: '等待回复' },
-  'inbox.online': { en: 'Agents online', zh: '在线坐席' },
-  'inbox.isOnline': { en: 'Online', zh: '在线' },
   'inbox.isOffline': { en: 'Offline', zh: '离线' },
-  'inbox.limits': { en: 'Agent limits', zh: '接待上限' },
   'inbox.limit': { en: 'Concurrent conversations', zh: '同时接待上限' },
   'inbox.changeLimit': { en: 'Change limit', zh: '修改上限' },
   'inbox.limitsHelp': {
@@ -131,8 +120,8 @@ export const messages = {
     zh: '有 {detail} 个急救会话无人回复',
   },
   'alarm.emergencyTextUnanswered.next': {
-    en: 'Open Conversations, then assign each to an agent or call the patient.',
-    zh: '请打开“在线会话”，将其转接给坐席或直接外呼患者。',
+    en: 'Open the console, then assign each to an agent or call the patient.',
+    zh: '请打开监控台，将其转接给坐席或直接外呼患者。',
   },
   'audit.conversationViewed': { en: 'Conversation viewed', zh: '查看会话' },
   'audit.conversationDenied': { en: 'Access to a conversation refused', zh: '访问会话被拒绝' },

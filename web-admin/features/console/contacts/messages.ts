@@ -33,8 +33,8 @@ export const messages = {
   'audit.relatedContactsViewed': { en: 'Viewed related contacts', zh: '查看相关联络' },
   'contacts.waited': { en: 'Total wait', zh: '总等待时长' },
   'contacts.waitedHelp': {
-    en: 'The total wait includes the IVR and the recording notice. Overview and Reports count only the time in a queue.',
-    zh: '总等待时长包含 IVR 和录音提示。总览和报表只计算排队时间。',
+    en: 'The total wait includes the IVR and the recording notice. The console and Reports count only the time in a queue.',
+    zh: '总等待时长包含 IVR 和录音提示。监控台和报表只计算排队时间。',
   },
   'contacts.duration': { en: 'Duration', zh: '服务时长' },
   'contacts.outcome': { en: 'Call result', zh: '通话结果' },

@@ -18,11 +18,11 @@ export const goLiveErrors = defineErrors({
   },
   GO_LIVE_ALARM: {
     message: 'the alarm {alarm} is open',
-    action: 'Do what the alarm says under Overview.',
+    action: 'Do what the alarm says.',
     retryable: false,
     page: {
-      en: '{reason}. Do what the alarm says under Overview.',
-      zh: '{reason}。请按“总览”页中该告警的提示处理。',
+      en: '{reason}. Do what the alarm says.',
+      zh: '{reason}。请按该告警的提示处理。',
     },
   },
   GO_LIVE_HOST_UNMANAGED: {

@@ -1,8 +1,7 @@
-/** Texts for the overview, the wallboard and alarms. */
+/** Texts for the site's figures, the wallboard and alarms. */
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'overview.title': { en: 'Overview', zh: '总览' },
   'overview.wall': { en: 'Wallboard', zh: '监控大屏' },
   'overview.wallHelp': {
     en: 'For a permanent display, log in with an account that has the Wallboard role. It stays logged in and cannot open other pages.',
@@ -13,14 +12,15 @@ export const messages = {
     zh: '退出后需重新登录才能显示大屏，确定退出？',
   },
   'overview.leaveWall': { en: 'Exit wallboard', zh: '退出大屏' },
+  'alarm.open': { en: 'Open {page}', zh: '前往{page}' },
+  'alarm.related': { en: 'Details and related alarms ({count})', zh: '详情及 {count} 条相关告警' },
   'overview.alarms': { en: 'Alarms', zh: '告警' },
-  'overview.moreAlarms': { en: '{count} more alarms: see Overview', zh: '另有 {count} 条告警，详见“总览”页' },
+  'overview.moreAlarms': { en: '{count} more alarms', zh: '另有 {count} 条告警' },
   'overview.moreQueues': {
     en: '{count} more queues, {waiting} waiting',
     zh: '另有 {count} 个队列，{waiting} 人排队',
   },
   'overview.moreQueuesCalm': { en: '{count} more queues, all empty', zh: '另有 {count} 个队列，无人排队' },
-  'overview.calm': { en: 'No active alarms', zh: '暂无告警' },
 
   'emergency.none': { en: 'No emergency calls', zh: '暂无急救来电' },
   'emergency.waiting': { en: '{count} waiting, longest {time}', zh: '{count} 个急救来电排队中，最长 {time}' },
@@ -47,7 +47,6 @@ export const messages = {
   'queue.callbacks': { en: 'callbacks: {count}', zh: '待回拨 {count}' },
   'queue.noSeat': { en: 'No agents logged in', zh: '无坐席签入' },
 
-  'capacity.title': { en: 'Call load', zh: '通话负载' },
   'capacity.text.machine': {
     en: 'Estimated limit of one node: {max} calls. Current load: {now}.',
     zh: '单节点并发上限估算为 {max} 路，当前 {now} 路。',
@@ -61,14 +60,13 @@ export const messages = {
     zh: '中继共 {max} 路，当前 {now} 路。',
   },
   'capacity.hint': {
-    en: 'The hardware’s limit counts once you have estimated it under System → Nodes.',
-    zh: '在“系统 → 节点”中测量后，才会计入硬件的估算上限。',
+    en: 'The hardware’s limit counts once you have estimated it on a node’s page.',
+    zh: '在节点详情页测量后，才会计入硬件的估算上限。',
   },
 
-  'site.title': { en: 'Topology', zh: '系统拓扑' },
   'site.carrier': { en: 'Trunks: {up}/{all} up', zh: '运营商中继 {up}/{all} 正常' },
-  'site.replicated': { en: 'in sync', zh: '已同步' },
-  'site.notReplicated': { en: 'out of sync', zh: '未同步' },
+  'site.replicated': { en: 'Nodes in sync', zh: '双机已同步' },
+  'site.notReplicated': { en: 'Nodes out of sync', zh: '双机未同步' },
   'site.wanUp': { en: 'WAN up', zh: '广域网正常' },
   'site.wanDown': { en: 'WAN down', zh: '广域网中断' },
 
@@ -77,16 +75,16 @@ export const messages = {
     zh: '急救来电排队超过 10 秒',
   },
   'alarm.emergencyWaiting.next': {
-    en: 'Have any agent answer it now. See Calls.',
-    zh: '请立即安排坐席接听，详见“通话”页。',
+    en: 'Have any agent answer it now.',
+    zh: '请立即安排坐席接听。',
   },
   'alarm.emergencyCallbackWaiting': {
     en: 'An emergency callback has been pending for over a minute',
     zh: '急救回拨等待超过 1 分钟',
   },
   'alarm.emergencyCallbackWaiting.next': {
-    en: 'Have more agents become ready, or open the callback under Calls, dial the number and select “Handle manually”.',
-    zh: '请安排更多坐席就绪，或在“通话”页打开该回拨，手动拨打后点击“人工处理”。',
+    en: 'Have more agents become ready, or open the callback in the console, dial the number and select “Handle manually”.',
+    zh: '请安排更多坐席就绪，或在监控台打开该回拨，手动拨打后点击“人工处理”。',
   },
   'alarm.noQualifiedAgent': {
     en: 'No logged-in agent has the licence or courses that {department} requires',
@@ -113,8 +111,8 @@ export const messages = {
     zh: '请检查话机的供电和交换机，具体话机见“设置 → 话机”页。恢复前，坐席可在其他话机签入。',
   },
   'alarm.addressUnassigned': {
-    en: 'Service address {address} is not active on any node',
-    zh: '虚拟IP {address} 未在任何节点上生效',
+    en: 'The service address of node {homeNodeId} is not active on any node',
+    zh: '节点 {homeNodeId} 的虚拟IP未在任何节点上生效',
   },
   'alarm.addressUnassigned.next': {
     en: 'Calls to this address fail. Check power and network cabling on node {homeNodeId}.',
@@ -162,7 +160,6 @@ export const messages = {
     en: 'It restarts automatically; emergency calls go to the partner or the external number in the meantime. If it stays down for 8 s, the service address fails over. If that does not happen, see Nodes.',
     zh: '服务将自动重启，期间急救来电转至对端节点或外线。8 秒内未恢复则自动切换虚拟IP；如未切换，请查看“系统 → 节点”页。',
   },
-  'alarm.since': { en: '({time})', zh: '已持续 {time}' },
   'alarm.engineDown': {
     en: 'The SIP engine on node {node} is down: phones cannot reach this node',
     zh: '节点 {node} 的 SIP 引擎已停止，话机无法连接该节点',
@@ -238,8 +235,8 @@ export const messages = {
     zh: '系统将自动重试。如持续超过 1 分钟，请检查节点间网络。',
   },
   'alarm.heartbeatLost': {
-    en: 'Node {node} receives no heartbeat for {address}, although its partner is online',
-    zh: '节点 {node} 收不到 {address} 的心跳，但对端节点在线',
+    en: 'Node {node} receives no heartbeat, although its partner is online',
+    zh: '节点 {node} 收不到心跳，但对端节点在线',
   },
   'alarm.heartbeatLost.next': {
     en: 'Calls are not affected. Allow VRRP (IP protocol 112) on the network between the nodes.',
@@ -270,16 +267,16 @@ export const messages = {
     zh: '请在“呼叫处理 → 路由”页回滚，或确保各节点的站点和话务配置文件一致。',
   },
   'alarm.addressFailedOver': {
-    en: '{address} is running on node {holder} instead of its home node {homeNodeId}',
-    zh: '虚拟IP {address} 当前在节点 {holder}，未回切到归属节点 {homeNodeId}',
+    en: 'The service address of node {homeNodeId} is running on node {holder}',
+    zh: '节点 {homeNodeId} 的虚拟IP当前在节点 {holder}，尚未回切',
   },
   'alarm.addressFailedOver.next': {
     en: 'When node {homeNodeId} is healthy, operations or a system administrator can fail it back under Nodes.',
     zh: '节点 {homeNodeId} 恢复后，请运维或系统管理员在“系统 → 节点”页执行回切。',
   },
   'alarm.takenOver': {
-    en: '{address} failed over from node {from} to {to} in {seconds} s. Calls preserved: {kept}, dropped: {lost}',
-    zh: '{address} 已从节点 {from} 切换到节点 {to}，耗时 {seconds} 秒：{kept} 路通话未中断，{lost} 路中断',
+    en: 'Service failed over from node {from} to {to} in {seconds} s. Calls preserved: {kept}, dropped: {lost}',
+    zh: '业务已从节点 {from} 切换到节点 {to}，耗时 {seconds} 秒：{kept} 路通话未中断，{lost} 路中断',
   },
   'alarm.takenOver.next': {
     en: 'Check under Nodes that node {from} has recovered. This alarm clears after 15 minutes.',
@@ -319,8 +316,8 @@ export const messages = {
     zh: '节点 {node} 上有急救来电被保持超过一分钟',
   },
   'alarm.calls.emergencyHeld.next': {
-    en: 'Find the call on the Calls page, and ask its agent to return to the caller.',
-    zh: '请在“通话”页找到该通话，并提醒坐席恢复通话。',
+    en: 'Find the call in the console, and ask its agent to return to the caller.',
+    zh: '请在监控台找到该通话，并提醒坐席恢复通话。',
   },
   'alarm.calls.externalLoops': {
     en: 'The external emergency number ({detail}) is forwarded back to the hospital, so emergencies do not reach it',
@@ -476,8 +473,8 @@ export const messages = {
     zh: '中继 {trunk} 并发已满，普通来电无法呼入',
   },
   'alarm.trunkFull.next': {
-    en: 'Non-emergency callers hear a busy tone. Emergency calls are accepted while the carrier has capacity. Check Calls for the source of the traffic, and ask the carrier for more channels.',
-    zh: '普通来电将听到忙音；只要运营商仍有空闲线路，急救来电即可呼入。请在“通话”页查看线路占用情况，并联系运营商扩容。',
+    en: 'Non-emergency callers hear a busy tone. Emergency calls are accepted while the carrier has capacity. Check the console for the source of the traffic, and ask the carrier for more channels.',
+    zh: '普通来电将听到忙音；只要运营商仍有空闲线路，急救来电即可呼入。请在监控台查看线路占用情况，并联系运营商扩容。',
   },
   'alarm.calls.tieUnencrypted': {
     en: 'Node {node} has passed an emergency to another node without encryption',
@@ -548,8 +545,8 @@ export const messages = {
     zh: '节点 {node} 过载：部分普通来电转至另一节点，急救来电照常接入',
   },
   'alarm.overloaded.next': {
-    en: 'If this lasts several minutes, check Calls for the source of the traffic and make sure the other node is healthy.',
-    zh: '如持续数分钟，请在“通话”页查看话务来源，并确认另一节点运行正常。',
+    en: 'If this lasts several minutes, check the console for the source of the traffic and make sure the other node is healthy.',
+    zh: '如持续数分钟，请在监控台查看话务来源，并确认另一节点运行正常。',
   },
   'alarm.draining': {
     en: 'Node {node} is draining: emergency calls only',

@@ -261,8 +261,8 @@ export const messages = {
   'setup.finish': { en: 'Finish', zh: '完成' },
   'setup.ended': { en: 'The setup has ended', zh: '安装已完成' },
   'setup.endedFirst': {
-    en: 'Log in at {url}. The checklist on Overview leads to the go-live check.',
-    zh: '请登录 {url}，按“总览”页的清单完成上线检查。',
+    en: 'Log in at {url}. The checklist on your home page leads to the go-live check.',
+    zh: '请登录 {url}，按首页的清单完成上线检查。',
   },
   'setup.endedJoin': {
     en: "Return to the site's panel, which shows when this machine is in service.",

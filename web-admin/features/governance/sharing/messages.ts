@@ -221,8 +221,8 @@ export const messages = {
   'auditDetail.rootHash': { en: 'Root hash: {value}', zh: '根哈希：{value}' },
   'auditDetail.cosignature': { en: 'Signature: {value}', zh: '签名：{value}' },
   'alarm.partnerApiDown': {
-    en: 'The partner API of node {node} cannot start: {detail}',
-    zh: '节点 {node} 的合作机构接口无法启动：{detail}',
+    en: 'The partner API of node {node} cannot start',
+    zh: '节点 {node} 的合作机构接口无法启动',
   },
   'alarm.partnerApiDown.next': {
     en: 'Stop the program that uses its port. The node tries again every 10 seconds.',

@@ -183,8 +183,8 @@ export const messages = {
     zh: '请在“容灾恢复 → 备份与恢复”页立即备份。',
   },
   'alarm.backupNotCopied': {
-    en: 'Node {node} cannot copy a backup: {detail}',
-    zh: '节点 {node} 无法复制备份：{detail}',
+    en: 'Node {node} cannot copy a backup',
+    zh: '节点 {node} 无法复制备份',
   },
   'alarm.backupNotCopied.next': {
     en: "Check the node's disk space and its network link.",

@@ -211,8 +211,8 @@ export const messages = {
     zh: '节点 {node} 的通话量将在 30 天内达到容量上限',
   },
   'alarm.runningOut.calls.next': {
-    en: 'The Overview page names the limit: hardware, media ports or trunk channels. Raise it.',
-    zh: '总览页显示了瓶颈所在（硬件、媒体端口或中继通道），请相应扩容。',
+    en: 'The status page names the limit: hardware, media ports or trunk channels. Raise it.',
+    zh: '状态页显示了瓶颈所在（硬件、媒体端口或中继通道），请相应扩容。',
   },
   'fault.services': { en: 'its services have not restarted', zh: '服务未重启' },
   'fault.reboot': { en: 'it has not rebooted', zh: '主机未重启' },

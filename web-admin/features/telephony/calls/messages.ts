@@ -2,11 +2,9 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'calls.state': { en: 'Status', zh: '状态' },
   'calls.caller': { en: 'Caller', zh: '主叫号码' },
   'calls.dialled': { en: 'Called number', zh: '被叫号码' },
   'calls.department': { en: 'Department', zh: '科室' },
-  'calls.queuePosition': { en: 'Position / agent', zh: '排队位置 / 坐席' },
   'calls.with': { en: 'Connected to', zh: '接听方' },
   'calls.waited': { en: 'Wait time', zh: '等待时长' },
   'calls.since': { en: 'Duration', zh: '时长' },

@@ -271,8 +271,8 @@ export const messages = {
     zh: '部分话机或中继单通：其语音未被放行',
   },
   'alarm.audioBlocked.next': {
-    en: 'If the addresses are the hospital’s or its carrier’s, admit them under Overview or Phones. If a phone’s address is unknown, give that phone a new password and tell the security administrator.',
-    zh: '如地址属于本院或运营商，请在“总览”或“话机”页放行。如话机的地址来源不明，请更换该话机的密码并通知安全管理员。',
+    en: 'If the addresses are the hospital’s or its carrier’s, admit them under Phones. If a phone’s address is unknown, give that phone a new password and tell the security administrator.',
+    zh: '如地址属于本院或运营商，请在“话机”页放行。如话机的地址来源不明，请更换该话机的密码并通知安全管理员。',
   },
   'alarm.calls.devicesNotApplied': {
     en: 'Node {node} does not use the latest phones and trunks',

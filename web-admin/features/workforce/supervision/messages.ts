@@ -2,12 +2,11 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'nav.supervisor': { en: 'Console', zh: '主管工作台' },
-  'console.title': { en: 'Supervisor console', zh: '主管工作台' },
+  'nav.supervisor': { en: 'Console', zh: '监控台' },
   'console.emergencyChats': { en: 'Emergency chats waiting', zh: '急救会话待回复' },
   'console.oldest': { en: 'Oldest waiting', zh: '当前最长等待' },
-  'console.duties': { en: 'Departments and skills', zh: '科室与技能' },
-  'console.call': { en: 'Call', zh: '当前通话' },
+  'console.contacts': { en: 'Calls and chats', zh: '通话与会话' },
+  'console.chats': { en: 'Chats / limit', zh: '会话 / 上限' },
   'console.force': { en: 'Set state', zh: '强制状态' },
   'console.forced': { en: '{name} has been set to “{state}”', zh: '已将 {name} 设为“{state}”' },
   'console.forcedAfterCall': {
@@ -28,7 +27,7 @@ export const messages = {
   'help.cancel': { en: 'Cancel help', zh: '取消求助' },
   'help.waiting': { en: 'Waiting for a supervisor', zh: '等待主管响应' },
   'help.asks': { en: 'Help requested: {name}', zh: '坐席求助：{name}' },
-  'help.open': { en: 'Open the supervisor console', zh: '打开主管工作台' },
+  'help.open': { en: 'Open the console', zh: '打开监控台' },
   'help.acknowledge': { en: 'Acknowledge', zh: '响应' },
   'help.acknowledgedBy': { en: 'Acknowledged by {name}', zh: '{name} 已响应' },
 

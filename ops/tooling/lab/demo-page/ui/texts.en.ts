@@ -98,7 +98,7 @@ export const en = {
     call: ['Reach an agent', 'Call self-service and press 0.'],
     cut: ['Cut the power', 'Listen as the other node takes over.'],
     book: ['Book by talking', 'Ask for cardiology, and cut the power halfway.'],
-    overview: ['Watch the hospital', 'Queues, agents, nodes and alarms.'],
+    overview: ['Watch the hospital', 'Queues, agents, calls and alarms.'],
     seat: ['Take a call', 'The caller stays until you hang up.'],
     chat: ['Chat as a patient', "Book on the hospital's website too."],
     recording: ['Request your recording', 'Search for the number 13800138000.'],

@@ -24,7 +24,7 @@ function listSteps(demo: Demo): readonly Step[] {
     { id: 'call' },
     hasPair && { id: 'cut' },
     { id: 'book' },
-    { id: 'overview', href: panelLink(demo, 'dutyManager', 'overview') },
+    { id: 'overview', href: panelLink(demo, 'dutyManager', 'supervisor') },
     { id: 'seat', href: panelLink(demo, 'agent', 'seat') },
     hospitalUrl !== undefined && { id: 'chat', href: `${hospitalUrl}?lang=${demo.language}` },
     { id: 'recording', href: panelLink(demo, 'complianceOfficer', 'recordings') },

@@ -9,6 +9,7 @@ import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
@@ -58,7 +59,7 @@ function ReplyRows(): ReactNode {
   );
 }
 
-export function CannedReplies(): ReactNode {
+export default function CannedRepliesPage(): ReactNode {
   const { t, department } = useTranslator();
   const { account } = useSite();
   const [edited, setEdited] = useState<CannedSet>();
@@ -94,8 +95,7 @@ export function CannedReplies(): ReactNode {
   return (
     <QueryResult query={query}>
       {({ sets }) => (
-        <>
-          <p className="hint">{t('canned.help')}</p>
+        <Page title={t('canned.title')} help={t('canned.help')}>
           {sets.filter((set) => set.departmentId === '' || mayEdit(set)).map(renderSet)}
           {edited === undefined ? null : (
             <FormFrame<{ replies: CannedReply[] }>
@@ -112,7 +112,7 @@ export function CannedReplies(): ReactNode {
               <ReplyRows />
             </FormFrame>
           )}
-        </>
+        </Page>
       )}
     </QueryResult>
   );

@@ -31,7 +31,7 @@ export const LINES = [
   { id: 'custodians', page: 'keys', section: 'key-custodians' },
   { id: 'alerts', page: 'alerts', section: 'alert-delivery' },
   { id: 'drill', page: 'drills', section: 'last-drill' },
-  { id: 'alarms', page: 'overview', section: 'open-alarms' },
+  { id: 'alarms', page: 'alerts', section: 'open-alarms' },
 ] as const;
 
 export type LineId = (typeof LINES)[number]['id'];
@@ -40,7 +40,7 @@ export type LineId = (typeof LINES)[number]['id'];
 const PAGES: Readonly<Record<string, string>> = {
   GO_LIVE_NOT_TESTED: 'nodes',
   GO_LIVE_NODE_SILENT: 'nodes',
-  GO_LIVE_ALARM: 'overview',
+  GO_LIVE_ALARM: 'alerts',
   GO_LIVE_NO_VAULT: 'nodes',
   GO_LIVE_NO_ADDRESS: 'nodes',
   GO_LIVE_NO_EMERGENCY_NUMBER: 'routing',

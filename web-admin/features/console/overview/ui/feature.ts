@@ -1,21 +1,5 @@
-import { SITE_STAFF, type UiFeature } from '#web-admin/ui/feature.ts';
-import { OverviewBadge } from './menu-badge.tsx';
-import { OverviewPage } from './overview-page.tsx';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { Attention } from './attention.tsx';
 import { WallPage } from './wall-page.tsx';
 
-export const overview: UiFeature = {
-  screens: { wall: WallPage },
-  pages: [
-    {
-      route: 'overview',
-      entry: 'site',
-      position: 10,
-      menuRoles: SITE_STAFF,
-      title: 'nav.overview',
-      component: OverviewPage,
-      isLive: true,
-      badge: OverviewBadge,
-      actions: [{ title: 'overview.wall', path: 'wall' }],
-    },
-  ],
-};
+export const overview: UiFeature = { screens: { wall: WallPage, attention: Attention } };

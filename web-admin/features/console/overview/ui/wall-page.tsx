@@ -1,6 +1,6 @@
 /**
  * The wall board. It is laid out on a fixed-size stage that is scaled to fit the screen, so it never needs scrolling.
- * Escape returns to the overview, except for wall board accounts, which have no other page.
+ * Escape returns to the user's home, except for wall board accounts, which have no other page.
  */
 import { LogoutOutlined, ShrinkOutlined } from '@ant-design/icons';
 import { Button, Popconfirm } from 'antd';
@@ -13,6 +13,7 @@ import { useNow, useTimeOfDay } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { LinkStrip } from '#web-admin/ui/link-strip.tsx';
 import { useLive, useLivePart } from '#web-admin/ui/live.ts';
+import { SiteLamp } from '#web-admin/ui/site-light.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { StaleOverlay } from '#web-admin/ui/stale-overlay.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
@@ -20,8 +21,7 @@ import { useLogOut } from '#web-admin/ui/use-log-out.ts';
 import type { TodayView } from '../../../telephony/queue-metrics/schemas.ts';
 import { TodayHistory } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { currentOf, useToday } from '../../../telephony/queue-metrics/ui/use-today.ts';
-import { Capacity, EmergencyLight, Figures, QueueCard, WallAlarms } from './overview-parts.tsx';
-import { Topology } from './site-topology.tsx';
+import { Agents, EmergencyAlarms, EmergencyLight, Figures, QueueCard } from './wall-parts.tsx';
 
 const STAGE = { width: 1600, height: 900 };
 
@@ -59,7 +59,7 @@ function LeaveButton(): ReactNode {
   const t = useTexts();
   const [, navigate] = useLocation();
   const leave = useCallback(() => {
-    navigate('/overview');
+    navigate('/');
   }, [navigate]);
   useEscape(leave);
   return (
@@ -90,10 +90,11 @@ function Head(): ReactNode {
     <header className="wall-head">
       <h1>
         <span className="brand-mark" aria-hidden="true" />{' '}
-        {directory.hospital?.[language] ?? t('overview.title')}
+        {directory.hospital?.[language] ?? t('overview.wall')}
       </h1>
       {isSurge === true && <strong className="wall-surge">{t('surge.wall')}</strong>}
       <LinkStrip />
+      <SiteLamp />
       <span className="wall-date">{date}</span>
       <time className="wall-time">{time}</time>
       {isWallBoard(account.roles) ? <LogOutButton /> : <LeaveButton />}
@@ -136,16 +137,13 @@ function Board({ snapshot, zoom }: { readonly snapshot: SiteSnapshot; readonly z
         <EmergencyLight snapshot={snapshot} nowMs={nowMs} />
         <Figures snapshot={snapshot} today={today} />
         <WallQueues queues={snapshot.queues} today={today} nowMs={nowMs} />
-        <div className="wall-flow">
-          <div className="wall-chart">
-            <TodayHistory query={query} zoom={zoom} />
-          </div>
-          <Capacity snapshot={snapshot} />
+        <div className="wall-chart">
+          <TodayHistory query={query} zoom={zoom} />
         </div>
       </div>
       <div className="wall-right">
-        <WallAlarms snapshot={snapshot} />
-        <Topology snapshot={snapshot} />
+        <EmergencyAlarms snapshot={snapshot} />
+        <Agents snapshot={snapshot} />
       </div>
     </div>
   );

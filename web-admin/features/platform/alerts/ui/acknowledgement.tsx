@@ -1,11 +1,13 @@
-/** Shows who has acknowledged an alert, or offers to do so. */
+/** Shows who has acknowledged the alerts of an incident, or offers to do so. */
 import { useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import type { Alarm } from '#web-admin/site-state/site-snapshot.ts';
+import { alarmsFor } from '#web-admin/site-state/model/alarm-audience.ts';
+import { groupAlarms, type AlarmGroup } from '#web-admin/site-state/model/group-alarms.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { DialogButton } from '#web-admin/ui/buttons.tsx';
 import { TextAreaField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { useLivePart } from '#web-admin/ui/live.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
@@ -16,13 +18,15 @@ import { useAlarmWords } from './use-alarm-words.ts';
 
 const REFRESH_MS = 3000;
 
-export function Acknowledgement({ alert }: { readonly alert: Alert | undefined }): ReactNode {
+export function Acknowledgement({ alerts }: { readonly alerts: readonly Alert[] }): ReactNode {
   const { t, dateTime } = useTranslator();
   const { account } = useSite();
   const wordsOf = useAlarmWords();
   const queries = useQueryClient();
+  const open = alerts.filter(({ acknowledgement }) => acknowledgement === null);
+  const alert = open[0] ?? alerts[0];
   if (alert === undefined) return null;
-  const { alertId, acknowledgement, clearedWallMs } = alert;
+  const { acknowledgement, clearedWallMs } = alert;
   if (acknowledgement !== null) {
     const { by, wallMs, note } = acknowledgement;
     return (
@@ -46,11 +50,17 @@ export function Acknowledgement({ alert }: { readonly alert: Alert | undefined }
             saveText={t('alerts.acknowledge')}
             initial={{ note: '' }}
             send={(body) =>
-              callApi('POST /api/alerts/:alertId/acknowledgement', { params: { alertId }, body })
+              Promise.all(
+                open.map(({ alertId }) =>
+                  callApi('POST /api/alerts/:alertId/acknowledgement', { params: { alertId }, body }),
+                ),
+              )
             }
             close={close}
           >
-            <p>{wordsOf(alert).title}</p>
+            {open.map((one) => (
+              <p key={one.alertId}>{wordsOf(one).title}</p>
+            ))}
             <TextAreaField
               name="note"
               label={t('alerts.note')}
@@ -65,11 +75,21 @@ export function Acknowledgement({ alert }: { readonly alert: Alert | undefined }
   );
 }
 
-/** Returns a function that finds the open alert of an alarm. An alarm has none until it has outlasted the debounce. */
-export function useOpenAlerts(alarms: readonly Alarm[]): (alarm: Alarm) => Alert | undefined {
+export interface Incident extends AlarmGroup {
+  /** An alarm has no alert until it has outlasted the debounce. */
+  readonly alerts: readonly Alert[];
+}
+
+/** Returns the groups of the alarms that the user can act on. */
+export function useIncidents(): readonly Incident[] {
+  const alarms = useLivePart(({ snapshot }) => snapshot?.alarms) ?? [];
+  const groups = groupAlarms(alarmsFor(useSite().account, alarms));
   const { data: open = [] } = useApi('GET /api/alerts/open', {
-    enabled: alarms.length > 0,
+    enabled: groups.length > 0,
     refetchInterval: REFRESH_MS,
   });
-  return (alarm) => open.find((alert) => conditionOf(alert) === conditionOf(alarm));
+  return groups.map((group) => {
+    const conditions = new Set([group.cause, ...group.related].map(conditionOf));
+    return { ...group, alerts: open.filter((alert) => conditions.has(conditionOf(alert))) };
+  });
 }

@@ -63,7 +63,7 @@ function AlertTable({ alerts }: { readonly alerts: readonly Alert[] }): ReactNod
         column(t('alerts.delivery'), ({ deliveries }) => <Deliveries deliveries={deliveries} />, {
           responsive: ['md'],
         }),
-        column(t('alerts.acknowledgement'), (alert) => <Acknowledgement alert={alert} />),
+        column(t('alerts.acknowledgement'), (alert) => <Acknowledgement alerts={[alert]} />),
       ]}
     />
   );

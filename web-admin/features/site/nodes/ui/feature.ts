@@ -9,11 +9,12 @@ export const nodes: UiFeature = {
     {
       route: 'nodes',
       entry: 'site',
-      position: 15,
+      position: 10,
       menuRoles: SITE_OPERATORS,
       title: 'nav.nodes',
       component: lazyPage(() => import('./nodes-page.tsx')),
       isLive: true,
+      hasAttention: true,
       actions: [
         { title: 'drain.start', roles: NODE_OPERATOR_ROLES },
         { title: 'restart.choose', roles: NODE_OPERATOR_ROLES },

@@ -1,4 +1,4 @@
-/** Page for the nodes: their services, the addresses they hold, and the predicted impact of their failure. */
+/** The site's status. It shows the nodes: their services, the addresses they hold, and the predicted impact of their failure. */
 import { App, Button, Card, Dropdown, Popconfirm, Skeleton, Space, Tag } from 'antd';
 import { memo, useRef, useState, type ReactNode } from 'react';
 import { useRoute } from 'wouter';
@@ -19,6 +19,8 @@ import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { numberText } from '#cluster/base/formats.ts';
+import { GoLiveChecklist } from '../../../console/go-live/ui/checklist.tsx';
+import { SiteFigures } from '../../../console/overview/ui/site-figures.tsx';
 import { FailbackSetting } from '../../machines/ui/failback-setting.tsx';
 import { daemonDetail } from './daemon-texts.ts';
 import { IsolationNotice } from './isolation-notice.tsx';
@@ -332,6 +334,7 @@ function AllNodes(): ReactNode {
   const membership = useRef<HTMLDivElement>(null);
   return (
     <Page title={t('nav.nodes')}>
+      <SiteFigures />
       <NodeCards
         onReplace={(replacedId) => {
           // The join token and the progress will appear there.
@@ -339,6 +342,7 @@ function AllNodes(): ReactNode {
           setDialog({ replacedId });
         }}
       />
+      <GoLiveChecklist />
       <ServiceAddresses />
       <FailbackSetting />
       <div ref={membership}>

@@ -30,12 +30,12 @@ function Owners({ addresses }: { readonly addresses: readonly SnapshotAddress[] 
 
 function Takeovers({ takeovers }: { readonly takeovers: readonly SnapshotTakeover[] }): ReactNode {
   const { t, dateTime, elapsed } = useTranslator();
+  if (takeovers.length === 0) return <span className="hint">{t('takeover.none')}</span>;
   return (
     <DataTable<SnapshotTakeover>
       scroll={{ x: 'max-content' }}
       rowKey={({ homeNodeId, to }) => `${homeNodeId} ${to}`}
       rows={takeovers}
-      emptyText={t('takeover.none')}
       columns={[
         column(t('takeover.title'), ({ atWallMs }) => dateTime(atWallMs)),
         column(t('address.address'), 'address'),

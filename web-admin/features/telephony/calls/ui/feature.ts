@@ -1,4 +1,4 @@
-import { CALL_MANAGERS, type UiFeature } from '#web-admin/ui/feature.ts';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { CALL_READERS, TRACE_READERS } from '../model/roles.ts';
 
@@ -27,18 +27,6 @@ export const calls: UiFeature = {
       position: 90,
       roles: TRACE_READERS,
       appliesTo: ({ channel }) => channel === 'call',
-    },
-  ],
-  pages: [
-    {
-      route: 'calls',
-      entry: 'live',
-      position: 15,
-      menuRoles: CALL_MANAGERS,
-      title: 'nav.calls',
-      component: lazyPage(() => import('./calls-page.tsx')),
-      roles: CALL_READERS,
-      isLive: true,
     },
   ],
 };

@@ -16,7 +16,7 @@ function useAdmissions() {
   return useApi('GET /api/devices/blocked-audio', { refetchInterval: REFRESH_MS, enabled }).data ?? [];
 }
 
-export function AdmitAudio(): ReactNode {
+function AdmitAudio(): ReactNode {
   const t = useTexts();
   const admissions = useAdmissions();
   const mayChange = useHasRole(...OPERATOR_ROLES);

@@ -1,4 +1,4 @@
-/** Components that the supervisor console, the overview and the wall board share. */
+/** Components that the console and the wall board share. */
 import { Card, Statistic } from 'antd';
 import type { ReactNode } from 'react';
 import { useTexts } from '#web-admin/ui/i18n.tsx';

@@ -15,6 +15,8 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { Agent } from '../../people/model/people.ts';
 import { findExternalNumber } from '#web-admin/auth/model/mask-numbers.ts';
 import { MonitorButtons } from '../../../telephony/conference/ui/monitor-buttons.tsx';
+import { AgentLimit } from '../../../channels/inbox/ui/agent-limit.tsx';
+import { useInboxAgents } from '../../../channels/inbox/ui/conversation-actions.tsx';
 import { GapTags, useNotices } from '../../qualifications/ui/notices.tsx';
 import type { TodayView } from '../../../telephony/queue-metrics/schemas.ts';
 import { supervises } from '#appliance/business/base/model/supervised.ts';
@@ -101,6 +103,7 @@ export function AgentTable(props: { readonly today: TodayView | undefined }): Re
   const seats = useLivePart(({ snapshot }) => snapshot?.seats) ?? [];
   const calls = useLivePart(({ snapshot }) => snapshot?.calls) ?? [];
   const notices = useNotices(true);
+  const inbox = useInboxAgents();
   const rows = directory.agents
     .map((agent) => {
       const seat = findSeatOf(seats, agent.id);
@@ -111,33 +114,37 @@ export function AgentTable(props: { readonly today: TodayView | undefined }): Re
     .sort((a, b) => Number(a.seat === undefined) - Number(b.seat === undefined));
   const columns: Column<AgentRow>[] = [
     column(t('common.agent'), ({ agent, seat }) => (
-      <span className="no-wrap">
+      <>
         <a className="person-link" href={`#/people/${agent.id}`}>
           {agent.name}
         </a>{' '}
         <span className="hint">{[agent.id, seat?.extension].filter(Boolean).join(' · ')}</span>
-      </span>
-    )),
-    column(t('console.duties'), ({ agent }) => (
-      <>
-        <span className="hint">
+        <div className="hint">
           {[...agent.departments.map(department), ...agent.skills.map(skill)].join(' · ')}
-        </span>
+        </div>
         <GapTags queues={notices.find(({ agentId }) => agentId === agent.id)?.queues ?? []} />
       </>
     )),
-    { ...column(t('common.state'), ({ seat }) => <State seat={seat} />), className: 'no-wrap' },
-    column(t('console.call'), ({ call }) =>
-      call === undefined ? null : (
-        <span className={call.emergency === null ? 'no-wrap' : 'no-wrap bad-text'}>
-          {call.emergency === null ? '' : `${t('common.emergency')} `}
-          {phone(findExternalNumber(call) ?? call.dialled)}{' '}
-          {call.keywordAlert === undefined ? null : (
-            <Tag color="red">{word('triageCategory', call.keywordAlert.phrase)}</Tag>
+    column(
+      t('common.state'),
+      ({ seat, call }) => (
+        <>
+          <State seat={seat} />
+          {call && (
+            <div className={call.emergency === null ? undefined : 'bad-text'}>
+              {call.emergency === null ? '' : `${t('common.emergency')} `}
+              {phone(findExternalNumber(call) ?? call.dialled)}{' '}
+              {call.keywordAlert && <Tag color="red">{word('triageCategory', call.keywordAlert.phrase)}</Tag>}
+            </div>
           )}
-        </span>
+        </>
       ),
+      { className: 'no-wrap' },
     ),
+    column(t('console.chats'), ({ agent }) => {
+      const own = inbox.data?.agents.find(({ agentId }) => agentId === agent.id);
+      return own === undefined ? '–' : <AgentLimit agent={own} reload={() => void inbox.refetch()} />;
+    }),
     {
       ...column(
         t('metric.answered'),

@@ -1,6 +1,6 @@
-import type { UiFeature } from '#web-admin/ui/feature.ts';
-import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.ts';
+import { CALL_MANAGERS, type UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { CALL_READERS } from '../../../telephony/calls/model/roles.ts';
 import { EmergencyAlerts } from './emergency-alerts.tsx';
 import { HelpStrip } from './help.tsx';
 import { KeywordAlerts } from './keyword-alerts.tsx';
@@ -13,8 +13,12 @@ export const supervision: UiFeature = {
       position: 10,
       title: 'nav.supervisor',
       component: lazyPage(() => import('./console-page.tsx')),
-      roles: SUPERVISOR_ROLES,
+      roles: CALL_READERS,
+      menuRoles: CALL_MANAGERS,
       isLive: true,
+      hasAttention: true,
+      redirects: { calls: 'supervisor', conversations: 'supervisor' },
+      actions: [{ title: 'overview.wall', path: 'wall' }],
     },
   ],
   strips: [EmergencyAlerts, HelpStrip, KeywordAlerts],

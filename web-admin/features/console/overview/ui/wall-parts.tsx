@@ -1,16 +1,12 @@
-/** Components shared by the overview and the wall board. */
-import { Alert, Card, Progress } from 'antd';
+/** The parts of the wall board. */
 import type { ReactNode } from 'react';
-import { decideLight } from '#web-admin/site-state/model/decide-light.ts';
+import { alarmsFor } from '#web-admin/site-state/model/alarm-audience.ts';
 import { unansweredEmergenciesOf } from '#web-admin/site-state/model/unanswered-emergencies.ts';
-import type { Alarm, SiteSnapshot, SnapshotQueue } from '#web-admin/site-state/site-snapshot.ts';
-import { durationText, useNow } from '#web-admin/ui/clock.ts';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { HelpLink } from '#web-admin/ui/manual/help-link.tsx';
+import type { SiteSnapshot, SnapshotQueue, SnapshotSeat } from '#web-admin/site-state/site-snapshot.ts';
+import { durationText } from '#web-admin/ui/clock.ts';
+import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
-import { Acknowledgement, useOpenAlerts } from '../../../platform/alerts/ui/acknowledgement.tsx';
 import { useAlarmWords } from '../../../platform/alerts/ui/use-alarm-words.ts';
-import { AdmitAudio } from '../../../telephony/phones/ui/blocked-audio.tsx';
 import type { TodayView } from '../../../telephony/queue-metrics/schemas.ts';
 import { ratiosOf } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.ts';
 import { percentText } from '#cluster/base/formats.ts';
@@ -25,98 +21,50 @@ function waitSeverity(waitedMs: number, hasEmergency: boolean): string {
   return waitedMs > WAIT_WARN_MS ? 'warn' : 'good';
 }
 
-interface AlarmText {
-  readonly title: string;
-  /** The operator's next action. */
-  readonly next: string;
-  /** The cause, in the words of the reporting process, unless the title already gives it. */
-  readonly detail: string | undefined;
-  /** How long the alarm has been active; empty if unknown. */
-  readonly since: string;
-}
+/** More than these cannot be read from across the room, so the rest are only counted. */
+const ALARMS_MAX = 3;
+const SEATS_MAX = 24;
+const SEAT_STATES = ['unreachable', 'ready', 'talking', 'wrapUp', 'notReady'];
 
-function useAlarmText(): (alarm: Alarm) => AlarmText {
+/** The alarms that reach everyone. The site's lamp counts the others. */
+export function EmergencyAlarms({ snapshot }: { readonly snapshot: SiteSnapshot }): ReactNode {
   const t = useTexts();
   const wordsOf = useAlarmWords();
-  const nowMs = useNow();
-  return (alarm) => {
-    const { params, sinceWallMs } = alarm;
-    const since =
-      sinceWallMs === undefined ? '' : t('alarm.since', { time: durationText(nowMs - sinceWallMs) });
-    const words = wordsOf(alarm);
-    const { detail = '' } = params;
-    return { ...words, detail: words.title.includes(detail) ? undefined : detail, since };
-  };
-}
-
-/** Screen readers announce this with the alarm, but not on every one-second update. */
-function Since({ text }: { readonly text: string }): ReactNode {
-  return text === '' ? null : (
-    <span className="alarm-since" aria-live="off">
-      {text}
-    </span>
-  );
-}
-
-export function Alarms({ snapshot }: { readonly snapshot: SiteSnapshot }): ReactNode {
-  const t = useTexts();
-  const textOf = useAlarmText();
-  const alertOf = useOpenAlerts(snapshot.alarms);
+  const alarms = alarmsFor({ roles: [], departments: [] }, snapshot.alarms);
+  const more = alarms.length - ALARMS_MAX;
   return (
     <section aria-label={t('overview.alarms')} aria-live="polite" className="alarms">
-      {decideLight(snapshot).severity === 'good' ? <p className="calm">{t('overview.calm')}</p> : null}
-      {snapshot.alarms.map((alarm) => {
-        const { title, next, detail, since } = textOf(alarm);
-        return (
-          <Alert
-            key={alarm.alarmId}
-            showIcon
-            type={alarm.severity === 'critical' ? 'error' : 'warning'}
-            title={
-              <>
-                <span>{title}</span> <Since text={since} />
-              </>
-            }
-            description={
-              <>
-                <span>{next}</span>{' '}
-                <HelpLink topic={`alarm.${alarm.code}`} className="alarm-help">
-                  {t('manual.read')}
-                </HelpLink>
-                {detail === undefined ? null : <div className="hint">{detail}</div>}
-                {alarm.code === 'audioBlocked' && <AdmitAudio />}
-                <Acknowledgement alert={alertOf(alarm)} />
-              </>
-            }
-          />
-        );
-      })}
+      {alarms.slice(0, ALARMS_MAX).map((alarm) => (
+        <p key={alarm.alarmId} className="wall-alarm">
+          {wordsOf(alarm).title}
+        </p>
+      ))}
+      {more > 0 && <p className="wall-alarm">{t('overview.moreAlarms', { count: more })}</p>}
     </section>
   );
 }
 
-/** More alarms than this cannot be read from across the room, so the rest are only counted. */
-const WALL_ALARMS_MAX = 3;
-
-/** Shows one line for each of the most severe alarms. Next actions appear only on the overview page. */
-export function WallAlarms({ snapshot }: { readonly snapshot: SiteSnapshot }): ReactNode {
+/** Patients may see the board, so an agent appears as an extension. A large site has only the totals. */
+export function Agents({ snapshot }: { readonly snapshot: SiteSnapshot }): ReactNode {
   const t = useTexts();
-  const textOf = useAlarmText();
-  const { alarms } = snapshot;
-  const more = alarms.length - WALL_ALARMS_MAX;
+  const stateOf = ({ state, isReachable }: SnapshotSeat): string => (isReachable ? state : 'unreachable');
+  const seats = snapshot.seats.filter(({ agentId }) => agentId !== null);
   return (
-    <section aria-label={t('overview.alarms')} aria-live="polite" className="alarms">
-      {decideLight(snapshot).severity === 'good' ? <p className="calm">{t('overview.calm')}</p> : null}
-      {alarms.slice(0, WALL_ALARMS_MAX).map((alarm) => {
-        const { title, since } = textOf(alarm);
+    <ul className="plain wall-agents" aria-label={t('staff.agents')}>
+      {SEAT_STATES.map((state) => {
+        const own = seats.filter((seat) => stateOf(seat) === state);
+        if (own.length === 0 && state === 'unreachable') return null;
         return (
-          <p key={alarm.alarmId} className={`wall-alarm wall-alarm-${alarm.severity}`}>
-            <span className="wall-alarm-text">{title}</span> <Since text={since} />
-          </p>
+          <li key={state} className={`queue seat-${state}`}>
+            <div className="queue-figures">
+              <h3>{codeText(t, 'seatState', state)}</h3>
+              <span className="queue-waiting">{own.length}</span>
+            </div>
+            {seats.length <= SEATS_MAX && own.map(({ extension }) => extension).join(' · ')}
+          </li>
         );
       })}
-      {more > 0 ? <p className="bad-text">{t('overview.moreAlarms', { count: more })}</p> : null}
-    </section>
+    </ul>
   );
 }
 
@@ -196,23 +144,6 @@ export function EmergencyLight({
         )}
       </div>
     </section>
-  );
-}
-
-export function Capacity({ snapshot }: { readonly snapshot: SiteSnapshot }): ReactNode {
-  const t = useTexts();
-  const { aloneCalls, nowCalls, bound } = snapshot.capacity;
-  const percent = Math.min(100, Math.round((nowCalls / Math.max(1, aloneCalls)) * 100));
-  return (
-    <Card size="small" title={t('capacity.title')}>
-      <p className="capacity-text">{t(`capacity.text.${bound}`, { max: aloneCalls, now: nowCalls })}</p>
-      <Progress
-        percent={percent}
-        status={percent > 80 ? 'exception' : 'normal'}
-        aria-label={t('capacity.title')}
-      />
-      <p className="hint">{t('capacity.hint')}</p>
-    </Card>
   );
 }
 

@@ -1,0 +1,89 @@
+/** Groups alarms by their cause, so that one incident is one card. Every alarm is in exactly one group. Pure. */
+import type { Alarm } from '../site-snapshot.js';
+
+export interface AlarmGroup {
+  readonly cause: Alarm;
+  /** The alarms that follow from the cause, or that repeat it on another node. */
+  readonly related: readonly Alarm[];
+  /** Critical if any alarm of the group is. */
+  readonly severity: Alarm['severity'];
+}
+
+/** Each is a list of whole codes. With `same`, that parameter of the cause must equal that parameter of the effect. */
+type Rule = readonly [causes: string, effects: string, same?: readonly [cause: string, effect: string]];
+
+const SITE_DOWN = 'primarySiteDown drServingAlone';
+const OFFLINE = 'nodeOffline drOffline witnessOffline';
+const NO_CALLS = 'nodeOffline callsDown engineDown mediaDown';
+const NO_STORE = 'noQuorum storeUnavailable';
+
+/**
+ * The first rule that matches decides, and no chain of rules may lead back to its start. An emergency, or a sign of
+ * tampering, is never an effect: it needs its own response, whatever has caused it.
+ */
+const RULES: readonly Rule[] = [
+  [NO_CALLS, 'addressFailedOver addressUnassigned', ['node', 'homeNodeId']],
+  [NO_CALLS, 'takenOver', ['node', 'from']],
+  ['addressFailedOver', 'takenOver', ['address', 'address']],
+  [OFFLINE, 'recorder.unreachable vault.unreachable archiveWaiting', ['node', 'node']],
+  ['nodeOffline callsDown', 'noRedundancy notHeld'],
+  ['nodeOffline', 'notReplicated recorder.recordingMirrorDown'],
+  [SITE_DOWN, 'takenOver vault.unreachable archiveWaiting'],
+  [
+    `${SITE_DOWN} ${OFFLINE}`,
+    'noQuorum auditNotVerified replicaCheckIncomplete backupNotCopied recorder.recordingPeerUnreachable recorder.recordingReplicationBehind',
+  ],
+  ['storeUnavailable', 'replicaCheckIncomplete'],
+  [
+    NO_STORE,
+    'storeBehind auditNotReplicated auditNotVerified business.businessNoStore business.hisUnindexed recorder.recordingIndexBehind',
+  ],
+  ['allTrunksDown', 'testCallFails trunkUntrusted callersCannotGetThrough'],
+  ['trunkDown trunkUntrusted trunkUnregistered', 'testCallFails', ['trunk', 'trunk']],
+  [
+    'diskFull',
+    'storageLow.disk storageLow.backups archiveDiskFull recorder.recordingDiskLow',
+    ['node', 'node'],
+  ],
+  ['upsBatteryCritical', 'upsOnBattery', ['node', 'node']],
+  ['recorder.unreachable', 'calls.recorderUnreachable calls.notRecorded', ['node', 'node']],
+];
+
+function findCause(effect: Alarm, alarms: readonly Alarm[]): Alarm | undefined {
+  const has = (codes: string, { code }: Alarm): boolean => codes.split(' ').includes(code);
+  return RULES.filter(([, effects]) => has(effects, effect)).flatMap(([causes, , same]) =>
+    alarms.filter(
+      (one) => has(causes, one) && (same === undefined || one.params[same[0]] === effect.params[same[1]]),
+    ),
+  )[0];
+}
+
+/** Equal for the reports of one problem by several nodes. */
+function problemOf({ code, params }: Alarm): string {
+  return JSON.stringify([code, { ...params, node: undefined, detail: undefined }]);
+}
+
+/** Returns the groups, critical ones first, and otherwise in the order of their first alarms. */
+export function groupAlarms(alarms: readonly Alarm[]): readonly AlarmGroup[] {
+  const rootOf = (alarm: Alarm): Alarm => {
+    const cause = findCause(alarm, alarms);
+    return cause === undefined ? alarm : rootOf(cause);
+  };
+  const groups = new Map<string, AlarmGroup>();
+  for (const alarm of alarms) {
+    const root = rootOf(alarm);
+    const { cause, related, severity } = groups.get(problemOf(root)) ?? {
+      cause: root,
+      related: [],
+      severity: root.severity,
+    };
+    groups.set(problemOf(root), {
+      cause,
+      related: alarm === cause ? related : [...related, alarm],
+      severity: alarm.severity === 'critical' ? 'critical' : severity,
+    });
+  }
+  return [...groups.values()].sort(
+    (a, b) => Number(b.severity === 'critical') - Number(a.severity === 'critical'),
+  );
+}
