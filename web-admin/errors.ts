@@ -324,7 +324,7 @@ export const panelErrors = defineErrors({
     status: 403,
     page: {
       en: 'The access policies do not allow this. See Recordings > Policies.',
-      zh: '访问策略不允许此操作，详见“合规 → 录音”页的“访问策略”。',
+      zh: '访问策略不允许此操作，详见“联络记录 → 录音”页的“访问策略”。',
     },
   },
   PANEL_NO_GRANT: {
@@ -549,8 +549,8 @@ export const panelErrors = defineErrors({
     retryable: false,
     status: 409,
     page: {
-      en: 'Founders’ codes are issued only after the first account is created and before a second is confirmed. On a new site, create the first account. Otherwise add the person under Team → People and have the account confirmed.',
-      zh: '只有在首个账号创建之后、第二个账号确认之前，才能生成初始管理员代码。新站点请先创建首个账号；否则请在“团队 → 人员”页新建账号并完成确认。',
+      en: 'Founders’ codes are issued only after the first account is created and before a second is confirmed. On a new site, create the first account. Otherwise add the person under Settings → People and have the account confirmed.',
+      zh: '只有在首个账号创建之后、第二个账号确认之前，才能生成初始管理员代码。新站点请先创建首个账号；否则请在“设置 → 人员”页新建账号并完成确认。',
     },
   },
   PANEL_NO_RECORDER: {
@@ -568,7 +568,7 @@ export const panelErrors = defineErrors({
     retryable: true,
     page: {
       en: 'The admin service on that node is not responding. Its calls may be unaffected. See Nodes.',
-      zh: '该节点的管理服务无响应，通话可能仍然正常。详见“系统 → 节点”页。',
+      zh: '该节点的管理服务无响应，通话可能仍然正常。详见“站点 → 节点”页。',
     },
   },
 });

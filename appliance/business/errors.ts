@@ -202,8 +202,8 @@ export const businessErrors = defineErrors({
     action: 'Enter a gateway on the SMS page, and enable it.',
     retryable: false,
     page: {
-      en: 'SMS is not enabled. Ask an operator to enable it under Connections → SMS.',
-      zh: '短信尚未启用。请运维人员在“接入管理 → 短信”页启用。',
+      en: 'SMS is not enabled. Ask an operator to enable it under Settings → SMS.',
+      zh: '短信尚未启用。请运维人员在“设置 → 短信”页启用。',
     },
   },
   SMS_INVALID: {

@@ -22,8 +22,8 @@ export const drErrors = defineErrors({
     action: 'Check the Nodes page and the log of the service. It keeps trying by itself.',
     retryable: true,
     page: {
-      en: 'Check System → Nodes and the log of the service: {message}.',
-      zh: '灾备节点的服务尚未就绪，请查看“系统 → 节点”页面及其日志。（技术细节：{message}）',
+      en: 'Check Site → Nodes and the log of the service: {message}.',
+      zh: '灾备节点的服务尚未就绪，请查看“站点 → 节点”页面及其日志。（技术细节：{message}）',
     },
   },
   DR_STORE_NOT_READY: {
@@ -212,8 +212,8 @@ export const drErrors = defineErrors({
     action: 'Check the Trunks page and contact the carrier.',
     retryable: true,
     page: {
-      en: 'Not ready: {message}. Check Connections → Trunks and contact the carrier.',
-      zh: '以下中继未能注册：{trunks}。请查看“接入管理 → 中继”页面并联系运营商。',
+      en: 'Not ready: {message}. Check Settings → Trunks and contact the carrier.',
+      zh: '以下中继未能注册：{trunks}。请查看“设置 → 中继”页面并联系运营商。',
     },
   },
   DR_TEST_CALL_FAILED: {

@@ -47,8 +47,8 @@ export const networkHints = defineHints('network', {
     zh: '请填写与各站点业务子网均不重叠的网段。',
   },
   networkMemberAddress: {
-    en: 'Keep {address}. For another address, use System → Network → IP addresses.',
-    zh: '请保留 {address}。如需更换地址，请前往“系统 → 网络 → IP 地址”。',
+    en: 'Keep {address}. For another address, use Settings → IP addresses.',
+    zh: '请保留 {address}。如需更换地址，请前往“设置 → IP 地址”。',
   },
   addressStillInUse: {
     en: 'Enter an unused address. To reuse this one, free it in one change and take it in the next.',
@@ -65,8 +65,8 @@ export const networkHints = defineHints('network', {
   },
   lineFields: { en: "Enter the line's port and address.", zh: '请填写专线的网口和地址。' },
   linePort: {
-    en: 'Enter the name of a port or bond as System → Network shows it, such as eno2.',
-    zh: '请填写“系统 → 网络”中显示的网口或聚合口名称，例如 eno2。',
+    en: 'Enter the name of a port or bond as Settings → Network shows it, such as eno2.',
+    zh: '请填写“设置 → 网络”中显示的网口或聚合口名称，例如 eno2。',
   },
   lineAddress: {
     en: 'Enter the address that the carrier has assigned to the hospital. No other machine may use it.',

@@ -55,7 +55,7 @@ export const backupErrors = defineErrors({
     message: 'the store on node {node} is unavailable or out of date: {problem}',
     action: 'Repair the store as the Nodes page says, then try again.',
     retryable: true,
-    page: { zh: '节点 {node} 的数据库不可用或数据滞后（{problem}）。请按“系统 → 节点”页的提示修复后重试。' },
+    page: { zh: '节点 {node} 的数据库不可用或数据滞后（{problem}）。请按“站点 → 节点”页的提示修复后重试。' },
   },
   BACKUP_TRIAL_FAILED: {
     message: 'the temporary rqlited for the trial restore did not start: {problem}',
@@ -87,7 +87,7 @@ export const backupErrors = defineErrors({
   },
   BACKUP_TARGET_NONE: {
     message: 'the site has no backup target',
-    action: 'Set one under Recovery → Backups.',
+    action: 'Set one under Site → Backups.',
     retryable: false,
     page: { zh: '尚未设置备份目标。请先在“备份”页面设置。' },
   },
@@ -109,7 +109,7 @@ export const backupErrors = defineErrors({
   BACKUP_TARGET_LACKS: {
     message: 'the backup target has no intact copy of {what}',
     action:
-      "Check the target's storage and what it lacks under Recovery → Backups, and that the latest recovery kit is imported.",
+      "Check the target's storage and what it lacks under Site → Backups, and that the latest recovery kit is imported.",
     retryable: false,
     page: {
       zh: '备份目标上缺少完好的副本（{what}）。请检查其存储和“备份”页面中的待复制数据，并确认已导入最新的恢复包。',

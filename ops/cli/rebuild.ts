@@ -24,7 +24,7 @@ const NEXT_STEPS = `
 Next:
   1. On each vault host, two custodians choose Key vault > Restore the keys at the console.
      Calls are not recorded until then.
-  2. Follow the return of the files and recordings under Recovery > Backups.
+  2. Follow the return of the files and recordings under Site → Backups.
   3. Save a new recovery kit.
 `;
 

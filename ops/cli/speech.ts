@@ -78,7 +78,7 @@ async function useFunAsr(url: string, options: Options): Promise<void> {
 async function printStatus(options: Options): Promise<void> {
   const node = await readNode(options);
   if (!existsSync(speechFiles(node).setting)) {
-    print('Speech recognition is not enabled on this node. See Assistant > Speech and models in the panel.');
+    print('Speech recognition is not enabled on this node. See Settings → Speech in the panel.');
     return;
   }
   const { model, state, problem, load, backlog, streams, counts } = await readStatus(node).catch(
@@ -116,7 +116,7 @@ async function makePack(file: string, options: PackSources & { readonly hub?: st
 
 async function signPack(file: string, options: { readonly sign: string }): Promise<void> {
   const pack = await signPackFile(file, await readSigningKey(options.sign));
-  print(`Signed ${file}: ${describePack(pack)}. Upload it in the panel under Assistant > Speech and models.`);
+  print(`Signed ${file}: ${describePack(pack)}. Upload it in the panel under Settings → Speech.`);
 }
 
 export function addSpeechCommands(program: Command): void {

@@ -87,7 +87,7 @@ async function install(model: string, options: Options): Promise<void> {
     throw speechSetupErrors.SPEECH_BAD_ARGUMENT({
       argument: 'install',
       problem: "a node takes the encoder from the site's speech pack",
-      fix: 'Make one with "wardline speech pack", have it signed, and upload it in the panel under Assistant > Speech and models.',
+      fix: 'Make one with "wardline speech pack", have it signed, and upload it in the panel under Settings → Speech.',
     });
   await installTriageModel(model, {
     settingFile,

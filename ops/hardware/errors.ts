@@ -4,7 +4,7 @@ import { defineErrors } from '#cluster/base/errors.js';
 export const hardwareErrors = defineErrors({
   UPS_UNREADABLE: {
     message: 'the UPS cannot be read: {problem}',
-    action: 'Check its cable or network card, and its settings under System > Hardware.',
+    action: 'Check its cable or network card, and its settings under Settings → Hardware.',
     retryable: true,
   },
 });

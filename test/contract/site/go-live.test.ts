@@ -400,7 +400,7 @@ const FAULTS: readonly Fault[] = [
     line: 'trunks',
     code: 'TRUNK_UNTRUSTED',
     page: 'trunks',
-    advice: /certificate of trunk main.*System → Network/,
+    advice: /certificate of trunk main.*Settings → Host name/,
     cause: (site) => {
       site.statuses.set('b main', 503);
       reportTrunk(site, { isUntrusted: true });

@@ -68,24 +68,24 @@ export const accessErrors = defineErrors({
     message:
       "a department cannot contact patients until the hospital's clinics have been mapped to departments",
     action:
-      'Ask a duty manager to map them under Call handling > Departments > Clinics, or to start this for you.',
+      'Ask a duty manager to map them under Settings → Departments > Clinics, or to start this for you.',
     retryable: false,
     status: 403,
     page: {
-      en: 'A department cannot contact patients until the clinics are mapped to departments. Ask a duty manager to map them under Call handling > Departments > Clinics, or to start this for you.',
-      zh: '设置门诊科室归属之前，科室不能自行联系患者。请值班主任在“呼叫处理 → 科室”的“门诊科室归属”中完成设置，或由其代为发起。',
+      en: 'A department cannot contact patients until the clinics are mapped to departments. Ask a duty manager to map them under Settings → Departments > Clinics, or to start this for you.',
+      zh: '设置门诊科室归属之前，科室不能自行联系患者。请值班主任在“设置 → 科室”的“门诊科室归属”中完成设置，或由其代为发起。',
     },
     note: 'A duty manager [maps the clinics](agent/clinics.md), or starts the campaign.',
   },
   PATIENT_OTHER_DEPARTMENT: {
     message: 'these patients are not those of your department',
     action:
-      'Choose one of your own clinics. A duty manager can act for the whole hospital, and can give a clinic to your department under Call handling > Departments > Clinics.',
+      'Choose one of your own clinics. A duty manager can act for the whole hospital, and can give a clinic to your department under Settings → Departments > Clinics.',
     retryable: false,
     status: 403,
     page: {
-      en: 'These patients are not those of your department. Choose one of your own clinics. A duty manager can act for the whole hospital, or give a clinic to your department under Call handling > Departments > Clinics.',
-      zh: '这些患者不属于您所在的科室。请选择本科室负责的门诊科室。值班主任可以代表全院操作，也可以在“呼叫处理 → 科室”的“门诊科室归属”中为您的科室分配门诊科室。',
+      en: 'These patients are not those of your department. Choose one of your own clinics. A duty manager can act for the whole hospital, or give a clinic to your department under Settings → Departments > Clinics.',
+      zh: '这些患者不属于您所在的科室。请选择本科室负责的门诊科室。值班主任可以代表全院操作，也可以在“设置 → 科室”的“门诊科室归属”中为您的科室分配门诊科室。',
     },
   },
   DESK_NOT_CONFIRMED: {

@@ -4,19 +4,19 @@ import { defineErrors } from '#cluster/base/errors.js';
 export const modelErrors = defineErrors({
   MODEL_OFF: {
     message: 'the hospital has no model for this use',
-    action: 'Enter the server under Assistant > Speech and models, turn the use on, and save.',
+    action: 'Enter the server under Settings → Models, turn the use on, and save.',
     retryable: false,
     page: {
-      en: 'No model is set up for this. An administrator can add one under “Assistant → Speech and models”.',
-      zh: '尚未为此用途配置模型。管理员可在“智能助手 → 语音与模型”页添加。',
+      en: 'No model is set up for this. An administrator can add one under “Settings → Models”.',
+      zh: '尚未为此用途配置模型。管理员可在“设置 → 模型”页添加。',
     },
   },
   MODEL_FAILED: {
     message: 'the model server has failed: {problem}',
-    action: 'Check the server, and test the connection under Assistant > Speech and models.',
+    action: 'Check the server, and test the connection under Settings → Models.',
     retryable: false,
     status: 502,
-    page: { zh: '模型服务器请求失败（{message}）。请检查服务器，并在“智能助手 → 语音与模型”页测试连接。' },
+    page: { zh: '模型服务器请求失败（{message}）。请检查服务器，并在“设置 → 模型”页测试连接。' },
   },
   MODEL_BAD_REPLY: {
     message: 'the reply of the model cannot be used: {problem}',

@@ -113,8 +113,8 @@ export const messages = {
   },
   'campaign.blocked': { en: 'Blocked', zh: '无法执行' },
   'campaign.smsProblem': {
-    en: 'SMS are not arriving ({problem}). They are retried until they expire, unless the number is at fault. Ask an operator to check Connections → SMS.',
-    zh: '短信未能送达（{problem}）。除号码本身的问题外，系统会持续重试直至过期。请运维人员检查“接入管理 → 短信”。',
+    en: 'SMS are not arriving ({problem}). They are retried until they expire, unless the number is at fault. Ask an operator to check Settings → SMS.',
+    zh: '短信未能送达（{problem}）。除号码本身的问题外，系统会持续重试直至过期。请运维人员检查“设置 → 短信”。',
   },
   'campaign.blockedTodo': {
     en: 'Running campaigns that the HIS or SMS connection cannot serve',

@@ -439,7 +439,7 @@ export const messages = {
   },
   'alarm.business.smsGatewayDown.next': {
     en: 'Messages wait until they expire. Open “SMS” for the cause, and send a test message.',
-    zh: '短信会排队等待直至过期。请打开“接入管理 → 短信”页查看原因，并发送测试短信。',
+    zh: '短信会排队等待直至过期。请打开“设置 → 短信”页查看原因，并发送测试短信。',
   },
   'approvalAction.smsDestination': {
     en: 'Send SMS, including one-time codes, with these settings. Refuse a request that adds a recipient, puts the token or the secret into the text, or has a parameter that you cannot explain: {subject}',

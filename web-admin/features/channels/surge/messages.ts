@@ -63,8 +63,8 @@ export const messages = {
     zh: '呼出优先使用这些中继，把线路留给来电。',
   },
   'surge.noBackups': {
-    en: 'No trunk is a backup. Set one under Connections → Trunks.',
-    zh: '还没有备用中继，请先在“接入管理 → 中继”页设置。',
+    en: 'No trunk is a backup. Set one under Settings → Trunks.',
+    zh: '还没有备用中继，请先在“设置 → 中继”页设置。',
   },
   'surge.callbackAfter': { en: 'Offer a callback after (seconds)', zh: '提供回拨前的等待（秒）' },
   'surge.callbackHelp': {
@@ -74,7 +74,7 @@ export const messages = {
   'surge.announcement': { en: 'Announcement', zh: '排队提示音' },
   'surge.announcementHelp': {
     en: 'Each waiting caller hears it once. Add your own under “Prompts”.',
-    zh: '向每位排队的来电者播放一次。可在“呼叫处理 → 提示音”页添加。',
+    zh: '向每位排队的来电者播放一次。可在“设置 → 提示音”页添加。',
   },
   'surge.builtIn': { en: 'Built-in: we are receiving many calls', zh: '内置：目前来电较多' },
   'surge.agents': { en: 'Reserve agents', zh: '后备坐席' },

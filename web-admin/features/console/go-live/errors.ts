@@ -107,10 +107,11 @@ export const goLiveErrors = defineErrors({
   },
   GO_LIVE_TRUNK_UNTRUSTED: {
     message: 'node {node} does not trust the certificate of trunk {trunk}',
-    action: 'Ask the carrier to renew it. For a private CA, upload its certificate under System → Network.',
+    action:
+      'Ask the carrier to renew it. For a private CA, upload its certificate under Settings → Host name and certificates.',
     retryable: false,
     page: {
-      zh: '节点 {node} 不信任中继 {trunk} 的证书。请运营商更新证书；若使用私有 CA，请在“系统 → 网络”页上传其证书。',
+      zh: '节点 {node} 不信任中继 {trunk} 的证书。请运营商更新证书；若使用私有 CA，请在“设置 → 主机名和证书”页上传其证书。',
     },
   },
   GO_LIVE_TRUNK_UNREGISTERED: {
@@ -260,10 +261,10 @@ export const goLiveErrors = defineErrors({
   GO_LIVE_CLOCK_ADRIFT: {
     message: 'the clock of machine {host} is not synchronised with a time server',
     action:
-      'Under System → Network, give the machine a time server that answers. Do not install another time service.',
+      'Under Settings → Network, give the machine a time server that answers. Do not install another time service.',
     retryable: false,
     page: {
-      zh: '机器 {host} 的时钟未与时间服务器同步。请在“系统 → 网络”中为该机器设置可连通的时间服务器；不要安装其他时间服务。',
+      zh: '机器 {host} 的时钟未与时间服务器同步。请在“设置 → 网络”中为该机器设置可连通的时间服务器；不要安装其他时间服务。',
     },
   },
   GO_LIVE_CLOCK_UNKNOWN: {

@@ -158,7 +158,7 @@ export const messages = {
   },
   'alarm.callsDown.next': {
     en: 'It restarts automatically; emergency calls go to the partner or the external number in the meantime. If it stays down for 8 s, the service address fails over. If that does not happen, see Nodes.',
-    zh: '服务将自动重启，期间急救来电转至对端节点或外线。8 秒内未恢复则自动切换虚拟IP；如未切换，请查看“系统 → 节点”页。',
+    zh: '服务将自动重启，期间急救来电转至对端节点或外线。8 秒内未恢复则自动切换虚拟IP；如未切换，请查看“站点 → 节点”页。',
   },
   'alarm.engineDown': {
     en: 'The SIP engine on node {node} is down: phones cannot reach this node',
@@ -166,7 +166,7 @@ export const messages = {
   },
   'alarm.engineDown.next': {
     en: 'It restarts automatically. If it stays down for 8 s, the service address fails over. If that does not happen, see Nodes.',
-    zh: '服务将自动重启。8 秒内未恢复则自动切换虚拟IP；如未切换，请查看“系统 → 节点”页。',
+    zh: '服务将自动重启。8 秒内未恢复则自动切换虚拟IP；如未切换，请查看“站点 → 节点”页。',
   },
   'alarm.mediaDown': {
     en: 'The media relay on node {node} is not responding',
@@ -174,7 +174,7 @@ export const messages = {
   },
   'alarm.mediaDown.next': {
     en: 'It restarts automatically. If it stays down for 8 s, the service address fails over. If that does not happen, see Nodes.',
-    zh: '服务将自动重启。8 秒内未恢复则自动切换虚拟IP；如未切换，请查看“系统 → 节点”页。',
+    zh: '服务将自动重启。8 秒内未恢复则自动切换虚拟IP；如未切换，请查看“站点 → 节点”页。',
   },
   'alarm.drOffline': { en: 'The DR site (node {node}) is offline', zh: '灾备站点（节点 {node}）离线' },
   'alarm.drOffline.next': {
@@ -187,7 +187,7 @@ export const messages = {
   },
   'alarm.noRedundancy.next': {
     en: 'Restore the partner node or the network between the nodes. See Nodes.',
-    zh: '请恢复对端节点或节点间网络，详见“系统 → 节点”页。',
+    zh: '请恢复对端节点或节点间网络，详见“站点 → 节点”页。',
   },
   'alarm.fenced': {
     en: 'Node {node} is fenced: the DR site is active',
@@ -200,7 +200,7 @@ export const messages = {
   'alarm.isolated': { en: 'Node {node} is isolated: no quorum', zh: '节点 {node} 孤岛运行：未获得仲裁确认' },
   'alarm.isolated.next': {
     en: 'It handles calls but is read-only. Restore the DR site or its WAN link, or request two-person approval under Nodes.',
-    zh: '通话正常，但无法保存数据。请恢复灾备站点或其线路，或在“系统 → 节点”页发起双人审批。',
+    zh: '通话正常，但无法保存数据。请恢复灾备站点或其线路，或在“站点 → 节点”页发起双人审批。',
   },
   'alarm.noQuorum': {
     en: 'No quorum: most nodes are offline and changes cannot be saved',
@@ -212,7 +212,7 @@ export const messages = {
   },
   'alarm.storeUnavailable.next': {
     en: 'Ask operations or a system administrator to restart rqlited under Nodes, and check its log if that fails. No call records, logins or approvals are lost.',
-    zh: '请运维或系统管理员在“系统 → 节点”页重启 rqlited，如仍未恢复请查看其日志。期间的通话、登录和审批记录不会丢失。',
+    zh: '请运维或系统管理员在“站点 → 节点”页重启 rqlited，如仍未恢复请查看其日志。期间的通话、登录和审批记录不会丢失。',
   },
   'alarm.noQuorum.next': {
     en: 'Bring any offline node back to restore quorum. No call records, logins or approvals are lost.',
@@ -255,8 +255,8 @@ export const messages = {
     zh: '节点 {node} 与节点 {from} 的时钟相差 {seconds} 秒',
   },
   'alarm.clockSkew.next': {
-    en: 'Calls are not affected, but manual switchover is blocked and further drift will break logins. Check the time servers of both nodes under System → Network.',
-    zh: '通话不受影响，但无法手动切换虚拟IP，偏差继续增大将导致无法登录。请在“系统 → 网络”中检查两个节点的时间服务器。',
+    en: 'Calls are not affected, but manual switchover is blocked and further drift will break logins. Check the time servers of both nodes under Settings → Network.',
+    zh: '通话不受影响，但无法手动切换虚拟IP，偏差继续增大将导致无法登录。请在“设置 → 网络”中检查两个节点的时间服务器。',
   },
   'alarm.routingRefused': {
     en: 'Node {node} rejected routing version {version} and is using older rules',
@@ -264,7 +264,7 @@ export const messages = {
   },
   'alarm.routingRefused.next': {
     en: 'Roll back under Routing, or give all nodes the same site and telephony config files.',
-    zh: '请在“呼叫处理 → 路由”页回滚，或确保各节点的站点和话务配置文件一致。',
+    zh: '请在“设置 → 路由”页回滚，或确保各节点的站点和话务配置文件一致。',
   },
   'alarm.addressFailedOver': {
     en: 'The service address of node {homeNodeId} is running on node {holder}',
@@ -272,7 +272,7 @@ export const messages = {
   },
   'alarm.addressFailedOver.next': {
     en: 'When node {homeNodeId} is healthy, operations or a system administrator can fail it back under Nodes.',
-    zh: '节点 {homeNodeId} 恢复后，请运维或系统管理员在“系统 → 节点”页执行回切。',
+    zh: '节点 {homeNodeId} 恢复后，请运维或系统管理员在“站点 → 节点”页执行回切。',
   },
   'alarm.takenOver': {
     en: 'Service failed over from node {from} to {to} in {seconds} s. Calls preserved: {kept}, dropped: {lost}',
@@ -280,7 +280,7 @@ export const messages = {
   },
   'alarm.takenOver.next': {
     en: 'Check under Nodes that node {from} has recovered. This alarm clears after 15 minutes.',
-    zh: '请在“系统 → 节点”页确认节点 {from} 是否已恢复。此告警 15 分钟后自动清除。',
+    zh: '请在“站点 → 节点”页确认节点 {from} 是否已恢复。此告警 15 分钟后自动清除。',
   },
   'alarm.witnessOffline': { en: 'Witness {node} is offline', zh: '仲裁节点 {node} 离线' },
   'alarm.witnessOffline.next': {
@@ -372,7 +372,7 @@ export const messages = {
     zh: '节点 {node} 无法播放录音提示，相关通话未被录音',
   },
   'alarm.calls.noticeFailed.next': {
-    en: 'Calls continue. Check the recording notice under Call handling → Prompts and the call control log.',
+    en: 'Calls continue. Check the recording notice under Settings → Prompts and the call control log.',
     zh: '通话不受影响。请在提示音页面检查录音提示，并查看呼叫控制日志。',
   },
   'alarm.recorder.unreachable': {
@@ -426,7 +426,7 @@ export const messages = {
   'alarm.daemonDown': { en: '{daemon} on node {node} is down', zh: '节点 {node} 的 {daemon} 服务已停止' },
   'alarm.daemonDown.next': {
     en: 'It restarts automatically, unless the disk is full. See Nodes for details.',
-    zh: '除非磁盘已满，服务将自动重启。详见“系统 → 节点”页。',
+    zh: '除非磁盘已满，服务将自动重启。详见“站点 → 节点”页。',
   },
   'alarm.trunkDown': {
     en: 'Trunk {trunk} is unreachable (nodes: {nodes})',
@@ -449,8 +449,8 @@ export const messages = {
     zh: '中继 {party} 单通：节点 {node} 的防火墙丢弃了来自 {address} 的语音',
   },
   'alarm.trunkMediaBlocked.next': {
-    en: "If the carrier confirms that {address} is its media gateway, add it to the trunk's media addresses under Connections → Trunks.",
-    zh: '如运营商确认 {address} 是其媒体网关，请在“接入管理 → 中继”页将其加入该中继的媒体地址。',
+    en: "If the carrier confirms that {address} is its media gateway, add it to the trunk's media addresses under Settings → Trunks.",
+    zh: '如运营商确认 {address} 是其媒体网关，请在“设置 → 中继”页将其加入该中继的媒体地址。',
   },
   'alarm.mediaSourceMismatch': {
     en: '{party} cannot be heard on node {node}: audio comes from {source}, but its SDP gives {expected}',
@@ -489,8 +489,8 @@ export const messages = {
     zh: '节点 {node} 无法将网口 {port} 用于专线 {address}',
   },
   'alarm.linePortUnusable.next': {
-    en: 'The port does not exist, belongs to a bond or has another address, or the VLAN or the address is already in use. Look up a free port under System → Network and enter it in the trunk, or disconnect the device that has the address.',
-    zh: '该网口不存在、属于聚合口或已有其他地址，或者 VLAN、专线地址已被占用。请在“系统 → 网络”中查找空闲网口并填入中继设置，或断开占用该地址的设备。',
+    en: 'The port does not exist, belongs to a bond or has another address, or the VLAN or the address is already in use. Look up a free port under Settings → Network and enter it in the trunk, or disconnect the device that has the address.',
+    zh: '该网口不存在、属于聚合口或已有其他地址，或者 VLAN、专线地址已被占用。请在“设置 → 网络”中查找空闲网口并填入中继设置，或断开占用该地址的设备。',
   },
   'alarm.lineCableDown': {
     en: 'Node {node} does not reach the carrier on port {port} (dedicated line {address})',
@@ -505,8 +505,8 @@ export const messages = {
     zh: '中继 {trunk} 的证书不受信任，无法呼出（节点 {nodes}）',
   },
   'alarm.trunkUntrusted.next': {
-    en: 'The certificate may have expired; contact the carrier. If the carrier uses a private CA, upload its certificate under System → Network.',
-    zh: '证书可能已过期，请联系运营商。如运营商使用私有 CA，请在“系统 → 网络”页上传其证书。',
+    en: 'The certificate may have expired; contact the carrier. If the carrier uses a private CA, upload its certificate under Settings → Host name and certificates.',
+    zh: '证书可能已过期，请联系运营商。如运营商使用私有 CA，请在“设置 → 主机名和证书”页上传其证书。',
   },
   'alarm.allTrunksDown': {
     en: 'All trunks are down ({trunks}): no external calls in or out',
@@ -522,7 +522,7 @@ export const messages = {
   },
   'alarm.trunkUnregistered.next': {
     en: 'This address receives no calls from the trunk. For 401 or 403, check the trunk’s username and password file, then restart the calls service under Nodes. For 408, check the network. Otherwise contact the carrier.',
-    zh: '该中继无法呼入此地址。401 或 403：请检查中继的用户名和密码文件，然后在“系统 → 节点”页重启 calls；408：请检查网络；其他错误请联系运营商。',
+    zh: '该中继无法呼入此地址。401 或 403：请检查中继的用户名和密码文件，然后在“站点 → 节点”页重启 calls；408：请检查网络；其他错误请联系运营商。',
   },
   'alarm.testCallFails': {
     en: 'Test calls to {number} on trunk {trunk} are failing',
@@ -530,7 +530,7 @@ export const messages = {
   },
   'alarm.testCallFails.next': {
     en: 'Emergency calls may not get through on this trunk. See Trunks and contact the carrier.',
-    zh: '急救来电可能无法经此中继呼入。请查看“接入管理 → 中继”页并联系运营商。',
+    zh: '急救来电可能无法经此中继呼入。请查看“设置 → 中继”页并联系运营商。',
   },
   'alarm.testsOverdue': {
     en: 'Scheduled test calls to the emergency numbers have stopped',
@@ -538,7 +538,7 @@ export const messages = {
   },
   'alarm.testsOverdue.next': {
     en: 'The admin service on the node holding the first service address places these calls. Ask operations or a system administrator to restart it under Nodes, then run a test under Trunks.',
-    zh: '拨测由第一个虚拟IP所在节点的管理服务发起。请运维或系统管理员在“系统 → 节点”页重启该节点的 admin，并在“接入管理 → 中继”页手动拨测。',
+    zh: '拨测由第一个虚拟IP所在节点的管理服务发起。请运维或系统管理员在“站点 → 节点”页重启该节点的 admin，并在“设置 → 中继”页手动拨测。',
   },
   'alarm.overloaded': {
     en: 'Node {node} is overloaded: some calls go to the other node; emergency calls are accepted',
@@ -554,7 +554,7 @@ export const messages = {
   },
   'alarm.draining.next': {
     en: 'The node was drained manually. After maintenance, operations or a system administrator can resume calls under Nodes.',
-    zh: '此状态为手动设置。维护完成后，请运维或系统管理员在“系统 → 节点”页恢复接入。',
+    zh: '此状态为手动设置。维护完成后，请运维或系统管理员在“站点 → 节点”页恢复接入。',
   },
   'alarm.storeBehind': {
     en: 'Records from node {node} have not reached the database for over a minute',
@@ -585,8 +585,8 @@ export const messages = {
     zh: '节点 {node} 的证书（{of}）将在 {days} 天后到期',
   },
   'alarm.certificateExpiring.next': {
-    en: 'Upload a new certificate under System → Network. After expiry, browsers show warnings, or TLS phones and trunks cannot connect.',
-    zh: '请在“系统 → 网络”页上传新证书。到期后浏览器将提示不安全，或加密话机和中继无法连接。',
+    en: 'Upload a new certificate under Settings → Host name and certificates. After expiry, browsers show warnings, or TLS phones and trunks cannot connect.',
+    zh: '请在“设置 → 主机名和证书”页上传新证书。到期后浏览器将提示不安全，或加密话机和中继无法连接。',
   },
   'alarm.unknown': {
     en: 'Unknown alarm from a newer version: {code}',

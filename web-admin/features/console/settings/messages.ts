@@ -72,8 +72,8 @@ export const messages = {
   'settings.callers': { en: 'Call handling', zh: '话务设置' },
   'settings.own': { en: 'My account', zh: '我的账号' },
   'settings.setUpHelp': {
-    en: 'These values come from the site config file. Change addresses under System → Network, and the other values under Maintenance → Site settings at the console of a node.',
-    zh: '以下信息来自站点配置文件。地址请在“系统 → 网络”页修改，其他内容请在节点控制台的“Maintenance → Site settings”中修改。',
+    en: 'These values come from the site config file. Change addresses under Settings → IP addresses, and the other values under Maintenance → Site settings at the console of a node.',
+    zh: '以下信息来自站点配置文件。地址请在“设置 → IP 地址”页修改，其他内容请在节点控制台的“Maintenance → Site settings”中修改。',
   },
   'settings.hospital': { en: 'Hospital', zh: '医院' },
   'settings.nameZh': { en: 'Hospital name (Chinese)', zh: '医院名称（中文）' },

@@ -3,12 +3,12 @@ import type { TextTable } from '#cluster/base/text-table.js';
 
 const FIXES = {
   recordings: {
-    en: 'Set up S3 or move recordings to it sooner (System → Storage → Recording storage), or enlarge the disk.',
-    zh: '请在“系统 → 存储空间 → 录音存储”页配置 S3 或缩短迁移天数，或扩容磁盘。',
+    en: 'Set up S3 or move recordings to it sooner (Site → Storage → Recording storage), or enlarge the disk.',
+    zh: '请在“站点 → 存储空间 → 录音存储”页配置 S3 或缩短迁移天数，或扩容磁盘。',
   },
   backups: {
-    en: 'Keep fewer backups on the nodes (Recovery → Backups), or enlarge the disk.',
-    zh: '请在“容灾恢复 → 备份与恢复”页减少节点上保留的备份，或扩容磁盘。',
+    en: 'Keep fewer backups on the nodes (Site → Backups), or enlarge the disk.',
+    zh: '请在“站点 → 备份与恢复”页减少节点上保留的备份，或扩容磁盘。',
   },
   disk: {
     en: 'Enlarge the disk, or remove files that are not Wardline’s.',
@@ -54,12 +54,12 @@ export const messages = {
   'storageKind.other': { en: 'Other', zh: 'Raft 日志及其他文件' },
   'diskUse.backups': { en: 'Backup off the nodes', zh: '节点之外的备份' },
   'diskUse.target.none': {
-    en: 'There is no backup target. If all nodes are lost, so is the data. Set up a target under Recovery → Backups.',
-    zh: '尚未配置备份目标，所有节点损毁时数据将丢失。请在“容灾恢复 → 备份与恢复”页配置。',
+    en: 'There is no backup target. If all nodes are lost, so is the data. Set up a target under Site → Backups.',
+    zh: '尚未配置备份目标，所有节点损毁时数据将丢失。请在“站点 → 备份与恢复”页配置。',
   },
   'diskUse.target.failing': {
-    en: 'The backup target is not being updated. Find the cause under Recovery → Backups.',
-    zh: '备份目标未在更新，请在“容灾恢复 → 备份与恢复”页查看原因。',
+    en: 'The backup target is not being updated. Find the cause under Site → Backups.',
+    zh: '备份目标未在更新，请在“站点 → 备份与恢复”页查看原因。',
   },
   'diskUse.backup.none': { en: 'No backup', zh: '无备份' },
   'diskUse.backup.copied': { en: 'Backed up', zh: '已备份' },
@@ -71,8 +71,8 @@ export const messages = {
     zh: '节点 {node} 的磁盘即将被录音写满',
   },
   'alarm.storageLow.recordings.next': {
-    en: `${FIXES.recordings.en} System → Storage shows the days left.`,
-    zh: `${FIXES.recordings.zh}剩余天数见“系统 → 存储空间”页。`,
+    en: `${FIXES.recordings.en} Site → Storage shows the days left.`,
+    zh: `${FIXES.recordings.zh}剩余天数见“站点 → 存储空间”页。`,
   },
   'diskUse.fix.recordings': FIXES.recordings,
   'alarm.storageLow.backups': {
@@ -80,8 +80,8 @@ export const messages = {
     zh: '节点 {node} 的数据盘即将被本机备份写满',
   },
   'alarm.storageLow.backups.next': {
-    en: `${FIXES.backups.en} System → Storage shows the days left.`,
-    zh: `${FIXES.backups.zh}剩余天数见“系统 → 存储空间”页。`,
+    en: `${FIXES.backups.en} Site → Storage shows the days left.`,
+    zh: `${FIXES.backups.zh}剩余天数见“站点 → 存储空间”页。`,
   },
   'diskUse.fix.backups': FIXES.backups,
   'alarm.storageLow.disk': {
@@ -89,8 +89,8 @@ export const messages = {
     zh: '节点 {node} 的数据盘即将写满',
   },
   'alarm.storageLow.disk.next': {
-    en: `${FIXES.disk.en} System → Storage shows what is growing and the days left.`,
-    zh: `${FIXES.disk.zh}增长来源和剩余天数见“系统 → 存储空间”页。`,
+    en: `${FIXES.disk.en} Site → Storage shows what is growing and the days left.`,
+    zh: `${FIXES.disk.zh}增长来源和剩余天数见“站点 → 存储空间”页。`,
   },
   'diskUse.fix.disk': FIXES.disk,
 } satisfies TextTable;

@@ -45,8 +45,8 @@ export const messages = {
     zh: '《医疗机构病历管理规定》第 29 条：门诊 15 年，住院 30 年。地方急救规定：急救电话录音 2 年。',
   },
   'complianceCheck.retention.fix': {
-    en: 'A compliance officer extends the periods under Compliance → Retention. Resolve any alarm listed here.',
-    zh: '请合规专员在“合规 → 保存期限”页延长期限，并处理所列告警。',
+    en: 'A compliance officer extends the periods under Settings → Retention. Resolve any alarm listed here.',
+    zh: '请合规专员在“设置 → 保存期限”页延长期限，并处理所列告警。',
   },
   'complianceCheck.logAge': { en: 'Age of the audit log', zh: '日志留存时间' },
   'complianceCheck.logAge.rule': {
@@ -90,7 +90,7 @@ export const messages = {
     zh: 'GB/T 22239-2019 8.1.5：系统管理、安全管理和审计管理由不同人员承担。',
   },
   'complianceCheck.separation.fix': {
-    en: 'Under Team → People, give the system, security and audit administrator roles to three different people.',
+    en: 'Under Settings → People, give the system, security and audit administrator roles to three different people.',
     zh: '请在人员页把系统管理员、安全管理员和审计管理员分配给三个不同的人。',
   },
   'complianceCheck.fieldEncryption': { en: 'Encryption of stored patient data', zh: '患者数据加密存储' },
@@ -129,7 +129,7 @@ export const messages = {
     zh: 'GB/T 22239-2019 8.1.4.9：提供本地数据备份与恢复。',
   },
   'complianceCheck.backup.fix': {
-    en: 'Under Recovery → Backups, save the recovery kit, make a backup and set a schedule.',
+    en: 'Under Site → Backups, save the recovery kit, make a backup and set a schedule.',
     zh: '请在备份页保存恢复包、执行备份并设置定时备份。',
   },
   'complianceCheck.drill': { en: 'Last DR drill', zh: '最近一次灾备演练' },
@@ -138,7 +138,7 @@ export const messages = {
     zh: 'GB/T 22239-2019 8.1.10.13：定期演练应急预案。',
   },
   'complianceCheck.drill.fix': {
-    en: 'Run a shadow drill or a full-site drill under Recovery → Drills.',
+    en: 'Run a shadow drill or a full-site drill under Site → Drills.',
     zh: '请在演练页执行影子演练或整站演练。',
   },
   'complianceCheck.clock': { en: 'Clock synchronisation', zh: '时钟同步' },
@@ -147,8 +147,8 @@ export const messages = {
     zh: '《电子病历应用管理规范（试行）》：采用权威可靠的时间源。',
   },
   'complianceCheck.clock.fix': {
-    en: "An operator checks under System → Network that each node uses the hospital's time server.",
-    zh: '请运维人员在“系统 → 网络”页确认每个节点均使用医院的时间服务器。',
+    en: "An operator checks under Settings → Network that each node uses the hospital's time server.",
+    zh: '请运维人员在“设置 → 网络”页确认每个节点均使用医院的时间服务器。',
   },
   'complianceFinding.storeUnavailable': { en: 'The store could not be read.', zh: '无法读取数据库。' },
   'complianceFinding.rowsSealed': {

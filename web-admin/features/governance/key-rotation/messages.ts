@@ -20,8 +20,8 @@ export const messages = {
     zh: '第二人批准后立即开始轮换，通话不受影响。各节点的管理面板和数据库将逐台重启，共三轮。',
   },
   'siteKeys.recipients': {
-    en: 'These machines take part: {hosts}. If one of them was stolen, copied or broken into, replace it first under System → Nodes. Otherwise the attacker gets the new keys too.',
-    zh: '参与轮换的主机：{hosts}。如其中有主机失窃、磁盘被复制或遭入侵，请先在“系统 → 节点”页更换该主机，否则攻击者也会得到新密钥。',
+    en: 'These machines take part: {hosts}. If one of them was stolen, copied or broken into, replace it first under Site → Nodes. Otherwise the attacker gets the new keys too.',
+    zh: '参与轮换的主机：{hosts}。如其中有主机失窃、磁盘被复制或遭入侵，请先在“站点 → 节点”页更换该主机，否则攻击者也会得到新密钥。',
   },
   'siteKeys.unmanaged': {
     en: 'This site was not set up with "wardline init" (the demo, for example), so its keys cannot be rotated here.',
@@ -36,8 +36,8 @@ export const messages = {
     zh: '当前密钥生成后更换过主机。如旧主机的磁盘未被擦除，请轮换密钥。',
   },
   'siteKeys.needsKit': {
-    en: 'Have a security administrator save a new recovery kit under Recovery → Backups. An older kit cannot open new backups.',
-    zh: '请安全管理员在“容灾恢复 → 备份与恢复”页保存新的恢复包。旧恢复包无法打开新的备份。',
+    en: 'Have a security administrator save a new recovery kit under Site → Backups. An older kit cannot open new backups.',
+    zh: '请安全管理员在“站点 → 备份与恢复”页保存新的恢复包。旧恢复包无法打开新的备份。',
   },
   'siteKeys.steps': { en: 'Steps of a rotation', zh: '轮换步骤' },
   'siteKeys.latest': { en: 'Latest rotation', zh: '最近一次轮换' },

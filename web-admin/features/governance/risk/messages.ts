@@ -77,8 +77,8 @@ export const messages = {
     zh: '地址 {detail} 在在线咨询中请求了过多短信验证码',
   },
   'alarm.business.chatCodeSource.next': {
-    en: 'Only this address is refused. If it is your reverse proxy, list it in the web chat settings. If it is the hospital’s Wi-Fi, raise the limit under Fraud and risk → Self-service limits. Otherwise block it at the firewall.',
-    zh: '仅该地址被拒绝。如为本院的反向代理，请在在线咨询设置中登记；如为本院 Wi-Fi，请在“风险防控 → 自助服务限额”中调高限额；否则请在防火墙上封禁。',
+    en: 'Only this address is refused. If it is your reverse proxy, list it in the web chat settings. If it is the hospital’s Wi-Fi, raise the limit under Settings → Self-service limits. Otherwise block it at the firewall.',
+    zh: '仅该地址被拒绝。如为本院的反向代理，请在在线咨询设置中登记；如为本院 Wi-Fi，请在“设置 → 自助服务限额”中调高限额；否则请在防火墙上封禁。',
   },
   'alarm.business.phoneCodeSource': {
     en: 'A caller has requested SMS codes for too many numbers',
@@ -93,16 +93,16 @@ export const messages = {
     zh: '在线咨询未使用的短信验证码已达限额',
   },
   'alarm.business.chatCodeBudget.next': {
-    en: 'Some patients may need an agent. Check that SMS arrive, and look for an attack in the firewall’s log. The limit is under Fraud and risk → Self-service limits.',
-    zh: '部分患者可能需要转人工。请确认短信能够送达，并在防火墙日志中排查攻击。限额可在“风险防控 → 自助服务限额”中调整。',
+    en: 'Some patients may need an agent. Check that SMS arrive, and look for an attack in the firewall’s log. The limit is under Settings → Self-service limits.',
+    zh: '部分患者可能需要转人工。请确认短信能够送达，并在防火墙日志中排查攻击。限额可在“设置 → 自助服务限额”中调整。',
   },
   'alarm.business.phoneCodeBudget': {
     en: 'Phone self-service has reached its limit of unused SMS codes',
     zh: '电话自助服务未使用的短信验证码已达限额',
   },
   'alarm.business.phoneCodeBudget.next': {
-    en: 'Some callers go to an agent. Check that SMS arrive, and ask the carrier about forged caller IDs. The limit is under Fraud and risk → Self-service limits.',
-    zh: '部分来电将转人工。请确认短信能够送达，并请运营商排查伪造主叫。限额可在“风险防控 → 自助服务限额”中调整。',
+    en: 'Some callers go to an agent. Check that SMS arrive, and ask the carrier about forged caller IDs. The limit is under Settings → Self-service limits.',
+    zh: '部分来电将转人工。请确认短信能够送达，并请运营商排查伪造主叫。限额可在“设置 → 自助服务限额”中调整。',
   },
   'alarm.business.codeGuessing': {
     en: 'Someone may be guessing a patient’s SMS code',

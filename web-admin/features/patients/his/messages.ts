@@ -604,7 +604,7 @@ export const messages = {
   },
   'alarm.business.hisListIncomplete.next': {
     en: 'See the interface under “HIS interfaces”. For a late list, speed up its query. For one that is cut off, raise the page size, or put hours and minutes into the request.',
-    zh: '请在“接入管理 → HIS 接口”页面查看该接口。列表延迟时，请优化查询；列表不完整时，请加大每页条数，或在请求中带上时和分。',
+    zh: '请在“设置 → HIS 接口”页面查看该接口。列表延迟时，请优化查询；列表不完整时，请加大每页条数，或在请求中带上时和分。',
   },
   // The audit log may have these entries of release 1.3.
   'audit.hisMassChangeAccepted': { en: 'Accepted a mass change in the HIS', zh: '接受 HIS 批量变动' },
@@ -832,7 +832,7 @@ export const messages = {
   },
   'alarm.business.hisInterfaceDown.next': {
     en: 'The IVR offers an agent instead. Open “HIS interfaces” and test the interface to find the cause.',
-    zh: 'IVR 将转人工坐席。请在“接入管理 → HIS 接口”页面测试该接口以查明原因。',
+    zh: 'IVR 将转人工坐席。请在“设置 → HIS 接口”页面测试该接口以查明原因。',
   },
   'alarm.business.hisReview': {
     en: 'Messages from the HIS are held for review, usually because their patient is in doubt',
@@ -840,7 +840,7 @@ export const messages = {
   },
   'alarm.business.hisReview.next': {
     en: 'Cards may lack reports or updates. Open the review list under “HIS interfaces”.',
-    zh: '患者卡片可能缺少报告或更新。请在“接入管理 → HIS 接口”页面处理待核对消息。',
+    zh: '患者卡片可能缺少报告或更新。请在“设置 → HIS 接口”页面处理待核对消息。',
   },
   'alarm.business.hisUnindexed': {
     en: 'Messages from the HIS have been waiting to be indexed for more than a minute',
@@ -856,7 +856,7 @@ export const messages = {
   },
   'alarm.business.hisBacklog.next': {
     en: 'They are retried automatically. Open “HIS interfaces” to see why they fail.',
-    zh: '系统会自动重试。请在“接入管理 → HIS 接口”页面查看失败原因。',
+    zh: '系统会自动重试。请在“设置 → HIS 接口”页面查看失败原因。',
   },
   'alarm.business.hisDeadLetters': {
     en: 'Writes to the HIS have failed or have an unknown outcome',
@@ -864,7 +864,7 @@ export const messages = {
   },
   'alarm.business.hisDeadLetters.next': {
     en: 'Check each one in the HIS, then replay or discard it under “HIS interfaces”.',
-    zh: '请在 HIS 中逐条核实，然后在“接入管理 → HIS 接口”页面重发或丢弃。',
+    zh: '请在 HIS 中逐条核实，然后在“设置 → HIS 接口”页面重发或丢弃。',
   },
   'alarm.business.hisMessagesRefused': {
     en: 'Node {node} has refused messages from the HIS within the last hour',

@@ -81,8 +81,8 @@ export const messages = {
     zh: '节点 {node} 无法使用模型服务器',
   },
   'alarm.business.modelServerDown.next': {
-    en: 'The built-in understanding and voice are in use. Open “Assistant → Speech and models” for the cause, and test the connection.',
-    zh: '当前使用内置的语义理解和语音。请打开“智能助手 → 语音与模型”页查看原因，并测试连接。',
+    en: 'The built-in understanding and voice are in use. Open “Settings → Models” for the cause, and test the connection.',
+    zh: '当前使用内置的语义理解和语音。请打开“设置 → 模型”页查看原因，并测试连接。',
   },
   'approvalAction.modelDestination': {
     en: 'Send patients’ words and names to these models: {subject}',

@@ -43,8 +43,8 @@ export const messages = {
     zh: '以下门诊未对应专科，智能助手无法预约：{names}。',
   },
   'specialties.noClinics': {
-    en: 'The HIS has named no clinic yet. Connect it under Connections, or add clinics under Call handling → Departments → Clinics. Queues can be mapped without it.',
-    zh: 'HIS 尚未提供门诊。请先对接 HIS，或在“呼叫处理 → 科室 → 门诊科室归属”中添加门诊。未对接时也可以指定队列。',
+    en: 'The HIS has named no clinic yet. Connect it under Settings → HIS interfaces, or add clinics under Settings → Departments → Clinics. Queues can be mapped without it.',
+    zh: 'HIS 尚未提供门诊。请先对接 HIS，或在“设置 → 科室 → 门诊科室归属”中添加门诊。未对接时也可以指定队列。',
   },
   'specialties.specialty': { en: 'Specialty', zh: '专科' },
   'specialties.clinics': { en: 'Clinics', zh: '门诊' },

@@ -1,4 +1,4 @@
-/** Texts for transcripts, the keyword alert and Assistant → Speech and models. */
+/** Texts for transcripts, the keyword alert and Settings → Speech. */
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
@@ -191,7 +191,7 @@ export const messages = {
   },
   'alarm.speechPackMissing.next': {
     en: 'It keeps the models that it has, if any. The Speech page shows the reason.',
-    zh: '该节点继续使用原有模型（如有）。请在“智能助手 → 语音与模型”页面查看原因。',
+    zh: '该节点继续使用原有模型（如有）。请在“设置 → 语音识别”页面查看原因。',
   },
   'speech.state.ready': { en: 'Running', zh: '运行中' },
   'speech.state.loading': { en: 'Loading the model', zh: '正在加载模型' },
@@ -268,7 +268,7 @@ export const messages = {
   },
   'alarm.speechUnavailable.next': {
     en: 'Calls and keys still work, but spoken emergency keywords are not heard. The Speech page shows the reason.',
-    zh: '通话和按键不受影响，但无法识别急症关键词。请在“智能助手 → 语音与模型”页面查看原因。',
+    zh: '通话和按键不受影响，但无法识别急症关键词。请在“设置 → 语音识别”页面查看原因。',
   },
   'alarm.speechMissing': {
     en: 'Speech recognition is not enabled on node {node}, but is on its partner',
@@ -276,7 +276,7 @@ export const messages = {
   },
   'alarm.speechMissing.next': {
     en: 'Spoken emergency keywords are not heard on this node. Install a speech pack on the Speech page.',
-    zh: '该节点上的通话无法识别急症关键词。请在“智能助手 → 语音与模型”页面安装语音包。',
+    zh: '该节点上的通话无法识别急症关键词。请在“设置 → 语音识别”页面安装语音包。',
   },
   'alarm.speechOverloaded': {
     en: 'Speech recognition on node {node} is overloaded, and has skipped utterances in the last 10 minutes',
@@ -284,7 +284,7 @@ export const messages = {
   },
   'alarm.speechOverloaded.next': {
     en: 'The Speech page shows what was skipped. If it recurs, add CPU cores or use a FunASR server.',
-    zh: '请在“智能助手 → 语音与模型”页面查看跳过了哪些语句。如果反复出现，请增加 CPU 核数或改用 FunASR 服务器。',
+    zh: '请在“设置 → 语音识别”页面查看跳过了哪些语句。如果反复出现，请增加 CPU 核数或改用 FunASR 服务器。',
   },
   'audit.transcriptViewed': { en: 'Live transcript viewed', zh: '查看实时转写' },
 } satisfies TextTable;

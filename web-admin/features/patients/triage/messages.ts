@@ -80,8 +80,8 @@ export const messages = {
   'triageChange.removed': { en: 'Removed, not approved', zh: '已删除，待审定' },
   'triage.phrases': { en: 'Emergency phrases', zh: '急救关键词' },
   'triage.phrasesHelp': {
-    en: 'Operations staff edit these under Call handling → Phrases. Changes since the last approval are marked.',
-    zh: '由运维人员在“呼叫处理 → 关键词与意图”页面编辑。上次审定后的改动已标出。',
+    en: 'Operations staff edit these under Settings → Phrases. Changes since the last approval are marked.',
+    zh: '由运维人员在“设置 → 关键词与意图”页面编辑。上次审定后的改动已标出。',
   },
   'audit.triageCasesViewed': { en: 'Triage cases viewed', zh: '查看急症识别记录' },
   'audit.triageCaseClosed': { en: 'Triage case closed', zh: '关闭急症识别记录' },

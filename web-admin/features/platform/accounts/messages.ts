@@ -229,8 +229,8 @@ export const messages = {
   'confirmation.votes': { en: 'Confirmed by', zh: '已确认' },
   'confirmation.next': { en: 'Next step', zh: '下一步' },
   'confirmation.alone': {
-    en: 'Fewer than two people can approve. Add a second person under Team → People, and have root confirm that account at the console. On a new site, use a founder’s code instead.',
-    zh: '可审批的人员不足两名。请在“团队 → 人员”页添加第二个人，再由 root 在控制台确认该账号；新站点请改用初始管理员代码。',
+    en: 'Fewer than two people can approve. Add a second person under Settings → People, and have root confirm that account at the console. On a new site, use a founder’s code instead.',
+    zh: '可审批的人员不足两名。请在“设置 → 人员”页添加第二个人，再由 root 在控制台确认该账号；新站点请改用初始管理员代码。',
   },
   'confirmation.setUp': {
     en: 'Setup is unfinished: you can configure alone, but cannot export recordings or backups. Give the founders’ codes from the setup to two colleagues. For new codes, choose Accounts and join key at the console, or run “wardline account founders”.',
@@ -348,8 +348,8 @@ export const messages = {
   },
   'twoPeople.lostPhone': { en: 'A lost phone.', zh: '手机丢失：' },
   'twoPeople.lostPhone.text': {
-    en: 'A security administrator resets the account under Team → People. The owner enrols with the code, and two people confirm the account under Approvals. The administrator may be one of them.',
-    zh: '由安全管理员在“团队 → 人员”页重置账号，本人凭激活码重新绑定，再由两人在“合规 → 审批”页确认。该管理员可以是其中之一。',
+    en: 'A security administrator resets the account under Settings → People. The owner enrols with the code, and two people confirm the account under Approvals. The administrator may be one of them.',
+    zh: '由安全管理员在“设置 → 人员”页重置账号，本人凭激活码重新绑定，再由两人在“合规 → 审批”页确认。该管理员可以是其中之一。',
   },
   'twoPeople.clinic': { en: 'A two-person clinic.', zh: '只有两人的诊所：' },
   'twoPeople.clinic.text': {

@@ -86,8 +86,8 @@ export const messages = {
   'channelKind.wecom': { en: 'WeCom', zh: '企业微信' },
   'channelKind.sms': { en: 'SMS', zh: '短信' },
   'channels.smsHelp': {
-    en: 'Uses the gateway of Connections → SMS. The message holds only the title of the alert.',
-    zh: '使用“接入管理 → 短信”页的网关。短信只包含告警标题。',
+    en: 'Uses the gateway of Settings → SMS. The message holds only the title of the alert.',
+    zh: '使用“设置 → 短信”页的网关。短信只包含告警标题。',
   },
   'channelKind.dingtalk': { en: 'DingTalk', zh: '钉钉' },
 
@@ -121,7 +121,7 @@ export const messages = {
   },
   'alertProblem.node': {
     en: 'The node could not run the test. See Nodes.',
-    zh: '该节点无法执行测试。请查看“系统 → 节点”页。',
+    zh: '该节点无法执行测试。请查看“站点 → 节点”页。',
   },
 
   'alertEvent.critical': { en: 'Critical', zh: '严重' },

@@ -58,8 +58,8 @@ export const messages = {
     zh: '请在密钥库主机的控制台选择“Key vault → Unlock”，或运行“wardline vault unlock”。',
   },
   'vaultNext.uninitialised': {
-    en: 'If a machine was replaced or removed, restore the keys as System → Nodes shows. Otherwise hold the key ceremony: two custodians choose Key vault → Key ceremony at the vault host’s console, or run “wardline vault init”.',
-    zh: '如刚更换或移除了主机，请按“系统 → 节点”页的提示恢复密钥。否则请由两名密钥保管人在密钥库主机的控制台选择“Key vault → Key ceremony”，或运行“wardline vault init”，完成密钥生成仪式。',
+    en: 'If a machine was replaced or removed, restore the keys as Site → Nodes shows. Otherwise hold the key ceremony: two custodians choose Key vault → Key ceremony at the vault host’s console, or run “wardline vault init”.',
+    zh: '如刚更换或移除了主机，请按“站点 → 节点”页的提示恢复密钥。否则请由两名密钥保管人在密钥库主机的控制台选择“Key vault → Key ceremony”，或运行“wardline vault init”，完成密钥生成仪式。',
   },
   'vaultNext.tokenMissing': {
     en: 'Connect or restore the token, or choose another under Key vault → Token at the console.',
@@ -238,8 +238,8 @@ export const messages = {
     zh: '节点 {node} 的录音存储空间即将耗尽',
   },
   'alarm.recorder.recordingDiskLow.next': {
-    en: 'Add disk space, or move older recordings to S3 under System → Storage → Recording storage.',
-    zh: '请扩容磁盘，或在“系统 → 存储空间 → 录音存储”页将较早的录音迁移到 S3。',
+    en: 'Add disk space, or move older recordings to S3 under Site → Storage → Recording storage.',
+    zh: '请扩容磁盘，或在“站点 → 存储空间 → 录音存储”页将较早的录音迁移到 S3。',
   },
   'alarm.recorder.recordingDiskFull': {
     en: 'Node {node} cannot write recordings to its disk',
@@ -271,7 +271,7 @@ export const messages = {
   },
   'alarm.recorder.recordingReplicationBehind.next': {
     en: 'Check the WAN and the other nodes’ disks. See Recording storage for the backlog.',
-    zh: '请检查广域网和其他节点的磁盘。积压情况见“系统 → 存储空间 → 录音存储”页。',
+    zh: '请检查广域网和其他节点的磁盘。积压情况见“站点 → 存储空间 → 录音存储”页。',
   },
   'alarm.recorder.recordingCorrupt': {
     en: 'A recording on node {node} is damaged, and no intact copy has been found yet',
@@ -294,8 +294,8 @@ export const messages = {
     zh: '节点 {node} 无法使用 S3 存储',
   },
   'alarm.recorder.recordingS3Failing.next': {
-    en: 'Recordings stay on the local disk. Check the server, and test its settings under System → Storage → Recording storage.',
-    zh: '录音仍保留在本地磁盘。请检查 S3 服务器，并在“系统 → 存储空间 → 录音存储”页测试其配置。',
+    en: 'Recordings stay on the local disk. Check the server, and test its settings under Site → Storage → Recording storage.',
+    zh: '录音仍保留在本地磁盘。请检查 S3 服务器，并在“站点 → 存储空间 → 录音存储”页测试其配置。',
   },
   'alarm.recorder.recordingIndexBehind': {
     en: 'New recordings of node {node} cannot be searched yet',
@@ -303,7 +303,7 @@ export const messages = {
   },
   'alarm.recorder.recordingIndexBehind.next': {
     en: 'The recordings are safe. Restore the database; see Nodes.',
-    zh: '录音已妥善保存。请恢复数据库，详见“系统 → 节点”页。',
+    zh: '录音已妥善保存。请恢复数据库，详见“站点 → 节点”页。',
   },
   'alarm.recorder.recordingNoKey': {
     en: 'Node {node} is not recording calls: it has no encryption key',

@@ -154,8 +154,8 @@ export const messages = {
     zh: '到期清理已暂停：时钟显示 {today}，但站点上次运行于 {lastDay}',
   },
   'alarm.clockJumped.next': {
-    en: 'If the date is wrong, correct the clocks of the nodes. If it is right, confirm it under Compliance → Retention.',
-    zh: '如果日期有误，请校正各节点的时钟；如果日期正确，请在“合规 → 保存期限”页确认。',
+    en: 'If the date is wrong, correct the clocks of the nodes. If it is right, confirm it under Settings → Retention.',
+    zh: '如果日期有误，请校正各节点的时钟；如果日期正确，请在“设置 → 保存期限”页确认。',
   },
   'alarm.retentionBlocked': {
     en: 'The destruction of expired recordings is suspended',
@@ -171,7 +171,7 @@ export const messages = {
   },
   'alarm.retentionOverdue.next': {
     en: 'The job runs at 03:40. See Retention for what is due, and place any legal holds before then.',
-    zh: '销毁任务于每日 03:40 执行。请在“合规 → 保存期限”页查看到期情况，如需保全请提前设置。',
+    zh: '销毁任务于每日 03:40 执行。请在“设置 → 保存期限”页查看到期情况，如需保全请提前设置。',
   },
   'alarm.retentionPeriodsDiffer': {
     en: 'Key vault {node} has not accepted the current retention periods',

@@ -169,18 +169,18 @@ export const messages = {
   'auditDetail.backupId': { en: 'Backup: {value}', zh: '备份：{value}' },
   'alarm.backupFailed': { en: 'The last backup failed', zh: '最近一次备份失败' },
   'alarm.backupFailed.next': {
-    en: 'Read the reason under Recovery → Backups, remove the cause and make a backup.',
-    zh: '请在“容灾恢复 → 备份与恢复”页查看失败原因，排除故障后重新备份。',
+    en: 'Read the reason under Site → Backups, remove the cause and make a backup.',
+    zh: '请在“站点 → 备份与恢复”页查看失败原因，排除故障后重新备份。',
   },
   'alarm.backupsOff': { en: 'The daily backup is switched off', zh: '每日备份已关闭' },
   'alarm.backupsOff.next': {
-    en: 'Switch it on under Recovery → Backups.',
-    zh: '请在“容灾恢复 → 备份与恢复”页重新开启。',
+    en: 'Switch it on under Site → Backups.',
+    zh: '请在“站点 → 备份与恢复”页重新开启。',
   },
   'alarm.backupOverdue': { en: 'The scheduled backup is overdue', zh: '定时备份已逾期' },
   'alarm.backupOverdue.next': {
-    en: 'Make a backup under Recovery → Backups.',
-    zh: '请在“容灾恢复 → 备份与恢复”页立即备份。',
+    en: 'Make a backup under Site → Backups.',
+    zh: '请在“站点 → 备份与恢复”页立即备份。',
   },
   'alarm.backupNotCopied': {
     en: 'Node {node} cannot copy a backup',
@@ -195,8 +195,8 @@ export const messages = {
     zh: '尚未保存包含当前密钥的恢复包',
   },
   'alarm.recoveryKitMissing.next': {
-    en: 'Ask a security administrator to save it under Recovery → Backups. Without it, the backups cannot be restored onto new nodes.',
-    zh: '请安全管理员在“容灾恢复 → 备份与恢复”页保存恢复包，否则备份无法恢复到新节点。',
+    en: 'Ask a security administrator to save it under Site → Backups. Without it, the backups cannot be restored onto new nodes.',
+    zh: '请安全管理员在“站点 → 备份与恢复”页保存恢复包，否则备份无法恢复到新节点。',
   },
 
   'backups.askDownload': { en: 'Request download', zh: '申请下载' },
@@ -424,24 +424,24 @@ export const messages = {
     zh: '部分数据已超过一天没有备份',
   },
   'alarm.backupMissing.next': {
-    en: 'See what is waiting and why under Recovery → Backups.',
-    zh: '请在“容灾恢复 → 备份与恢复”中查看待复制的数据及原因。',
+    en: 'See what is waiting and why under Site → Backups.',
+    zh: '请在“站点 → 备份与恢复”中查看待复制的数据及原因。',
   },
   'alarm.backupTrialFailed': {
     en: 'The trial restore from the backup target failed',
     zh: '从备份目标试恢复失败',
   },
   'alarm.backupTrialFailed.next': {
-    en: 'Read the failed step under Recovery → Backups, remove the cause and choose Trial restore.',
-    zh: '请在“容灾恢复 → 备份与恢复”中查看失败的步骤，排除原因后选择“试恢复”。',
+    en: 'Read the failed step under Site → Backups, remove the cause and choose Trial restore.',
+    zh: '请在“站点 → 备份与恢复”中查看失败的步骤，排除原因后选择“试恢复”。',
   },
   'alarm.backupHistoryIncomplete': {
     en: 'Not all files and recordings have returned from the backup target',
     zh: '部分文件和录音尚未从备份目标找回',
   },
   'alarm.backupHistoryIncomplete.next': {
-    en: 'See the cause under Recovery → Backups. If a disk is full, enlarge it or set up S3 for recordings.',
-    zh: '请在“容灾恢复 → 备份与恢复”中查看原因。如磁盘已满，请扩容或为录音配置 S3。',
+    en: 'See the cause under Site → Backups. If a disk is full, enlarge it or set up S3 for recordings.',
+    zh: '请在“站点 → 备份与恢复”中查看原因。如磁盘已满，请扩容或为录音配置 S3。',
   },
 } satisfies TextTable;
 

@@ -7,7 +7,7 @@ export const replicaErrors = defineErrors({
     action: 'Repair the database on the Disaster recovery page.',
     retryable: false,
     status: 409,
-    page: { zh: '节点 {nodes} 的数据库主节点或投票节点不一致。请在“容灾恢复 → 灾备”页修复数据库。' },
+    page: { zh: '节点 {nodes} 的数据库主节点或投票节点不一致。请在“站点 → 灾备”页修复数据库。' },
   },
   REPLICAS_WITHOUT_LEADER: {
     message: 'the members of the store have no leader',
@@ -16,7 +16,7 @@ export const replicaErrors = defineErrors({
     retryable: false,
     status: 409,
     page: {
-      zh: '数据库没有主节点。请启动离线的节点；若所有节点均在运行，请在“容灾恢复 → 灾备”页修复数据库。',
+      zh: '数据库没有主节点。请启动离线的节点；若所有节点均在运行，请在“站点 → 灾备”页修复数据库。',
     },
   },
   REPLICAS_DIFFER: {
@@ -24,7 +24,7 @@ export const replicaErrors = defineErrors({
     action: 'Repair the database on the Disaster recovery page.',
     retryable: false,
     status: 409,
-    page: { zh: '节点 {nodes} 的数据与其他节点不一致：{tables}。请在“容灾恢复 → 灾备”页修复数据库。' },
+    page: { zh: '节点 {nodes} 的数据与其他节点不一致：{tables}。请在“站点 → 灾备”页修复数据库。' },
   },
   REPAIR_DISCARDS_ONLY: {
     message: 'node {node} has the only complete copy that can be read',

@@ -167,7 +167,7 @@ export const messages = {
   },
   'alarm.storeSplit.next': {
     en: 'Phones, agents or records may be missing on one side. Change no settings, and repair the database now under Disaster recovery.',
-    zh: '其中一方可能缺少话机、坐席或记录。请勿更改设置，并立即在“容灾恢复 → 灾备”页修复数据库。',
+    zh: '其中一方可能缺少话机、坐席或记录。请勿更改设置，并立即在“站点 → 灾备”页修复数据库。',
   },
   'alarm.storeCopyLost': {
     en: 'The database on {nodes} is empty or does not start: changes cannot be saved',
@@ -175,7 +175,7 @@ export const messages = {
   },
   'alarm.storeCopyLost.next': {
     en: 'Calls continue, and their records wait on disk. If that node’s disk is full, free some space. Otherwise, repair the database under Disaster recovery.',
-    zh: '通话不受影响，话单暂存在磁盘上。若该节点磁盘已满，请释放空间；否则请在“容灾恢复 → 灾备”页修复数据库。',
+    zh: '通话不受影响，话单暂存在磁盘上。若该节点磁盘已满，请释放空间；否则请在“站点 → 灾备”页修复数据库。',
   },
   'alarm.snapshotDamaged': {
     en: 'The database on node {node} does not start: its snapshot is damaged',
@@ -183,7 +183,7 @@ export const messages = {
   },
   'alarm.snapshotDamaged.next': {
     en: 'Calls continue. If the node is the only voter, choose “Recovery → Store → Repair a sole voter’s snapshot” at its console. Otherwise, repair the database under Disaster recovery.',
-    zh: '通话不受影响。若该节点是唯一的投票节点，请在其控制台选择“Recovery → Store → Repair a sole voter’s snapshot”；否则请在“容灾恢复 → 灾备”页修复数据库。',
+    zh: '通话不受影响。若该节点是唯一的投票节点，请在其控制台选择“Recovery → Store → Repair a sole voter’s snapshot”；否则请在“站点 → 灾备”页修复数据库。',
   },
   'alarm.snapshotRepaired': {
     en: 'Node {node} has repaired an interrupted snapshot of its database',
@@ -199,7 +199,7 @@ export const messages = {
   },
   'alarm.replicaDiffers.next': {
     en: 'Calls are not affected. Tell the security administrator, and repair the database under Disaster recovery.',
-    zh: '通话不受影响。请通知安全管理员，并在“容灾恢复 → 灾备”页修复数据库。',
+    zh: '通话不受影响。请通知安全管理员，并在“站点 → 灾备”页修复数据库。',
   },
   'alarm.replicaCheckIncomplete': {
     en: 'The last replica check was incomplete',
@@ -207,7 +207,7 @@ export const messages = {
   },
   'alarm.replicaCheckIncomplete.next': {
     en: 'When all nodes are online, check again under Disaster recovery.',
-    zh: '待所有节点在线后，在“容灾恢复 → 灾备”页重新校验。',
+    zh: '待所有节点在线后，在“站点 → 灾备”页重新校验。',
   },
   'audit.replicaCheckStarted': { en: 'Started a replica check', zh: '发起副本一致性校验' },
 } satisfies TextTable;

@@ -14,8 +14,8 @@ export const drillErrors = defineErrors({
     action: 'Request it on the Drills page.',
     retryable: false,
     page: {
-      en: 'This drill needs two people. Request it under Recovery → Drills.',
-      zh: '此演练需双人确认，请在“容灾恢复 → 演练”页面申请。',
+      en: 'This drill needs two people. Request it under Site → Drills.',
+      zh: '此演练需双人确认，请在“站点 → 演练”页面申请。',
     },
   },
   DRILL_BAD_DAY: {
@@ -39,8 +39,8 @@ export const drillErrors = defineErrors({
     action: 'Find out on the Nodes page why it has moved and fail it back, then repeat the drill.',
     retryable: false,
     page: {
-      en: 'The service address {address} is not on node {node}. Find out under System → Nodes why it has moved and fail it back, then try again.',
-      zh: '虚拟IP {address} 不在节点 {node} 上。请在“系统 → 节点”页查明原因并回切，然后重试。',
+      en: 'The service address {address} is not on node {node}. Find out under Site → Nodes why it has moved and fail it back, then try again.',
+      zh: '虚拟IP {address} 不在节点 {node} 上。请在“站点 → 节点”页查明原因并回切，然后重试。',
     },
   },
   DRILL_CALLS_LOST: {
@@ -75,8 +75,8 @@ export const drillErrors = defineErrors({
     action: 'Check the Recording storage page.',
     retryable: false,
     page: {
-      en: 'Recordings of node {node} have been waiting {seconds} s to be copied to {target}. Check System → Storage → Recording storage.',
-      zh: '节点 {node} 的录音等待复制到 {target} 已达 {seconds} 秒。请查看“系统 → 存储空间 → 录音存储”页。',
+      en: 'Recordings of node {node} have been waiting {seconds} s to be copied to {target}. Check Site → Storage → Recording storage.',
+      zh: '节点 {node} 的录音等待复制到 {target} 已达 {seconds} 秒。请查看“站点 → 存储空间 → 录音存储”页。',
     },
     note: 'Recordings have been waiting more than 5 minutes to be copied to another node.',
   },
@@ -113,8 +113,8 @@ export const drillErrors = defineErrors({
       'Restart rtpengine on the Nodes page and check its log. Calls at the DR site would have no audio.',
     retryable: false,
     page: {
-      en: 'The media relay of the DR node {node} does not work ({problem}), so calls there would have no audio. Restart rtpengine under System → Nodes and check its log.',
-      zh: '灾备节点 {node} 的媒体转发故障（{problem}），该站点的通话将没有声音。请在“系统 → 节点”页重启 rtpengine 并查看其日志。',
+      en: 'The media relay of the DR node {node} does not work ({problem}), so calls there would have no audio. Restart rtpengine under Site → Nodes and check its log.',
+      zh: '灾备节点 {node} 的媒体转发故障（{problem}），该站点的通话将没有声音。请在“站点 → 节点”页重启 rtpengine 并查看其日志。',
     },
   },
   DRILL_COPY_DIFFERS: {
@@ -123,7 +123,7 @@ export const drillErrors = defineErrors({
     retryable: false,
     page: {
       en: 'The restored copy differs from production ({differences}). Run the replica check on the DR page.',
-      zh: '恢复的副本与生产数据不一致（{differences}）。请在“容灾恢复 → 灾备”页执行副本一致性校验。',
+      zh: '恢复的副本与生产数据不一致（{differences}）。请在“站点 → 灾备”页执行副本一致性校验。',
     },
   },
   DRILL_TEST_CALL_FAILED: {
@@ -131,8 +131,8 @@ export const drillErrors = defineErrors({
     action: 'Check the node on the Nodes page, and the test calls on the Trunks page.',
     retryable: false,
     page: {
-      en: 'The test call through node {node} failed ({problem}). Check System → Nodes and Connections → Trunks.',
-      zh: '通过节点 {node} 的拨测失败（{problem}）。请查看“系统 → 节点”页和“接入管理 → 中继”页。',
+      en: 'The test call through node {node} failed ({problem}). Check Site → Nodes and Settings → Trunks.',
+      zh: '通过节点 {node} 的拨测失败（{problem}）。请查看“站点 → 节点”页和“设置 → 中继”页。',
     },
   },
 });

@@ -28,8 +28,8 @@ export const messages = {
     zh: '正在进行整站演练：业务将切换到灾备站点后回切',
   },
   'alarm.drillAnnounced.next': {
-    en: 'Keep answering calls; some arrive on the DR line. Alarms about fenced nodes are expected. To stop it, abort it under Recovery → Drills.',
-    zh: '请照常接听，部分来电将从灾备线路呼入。节点被隔离的告警属正常现象。如需停止，请在“容灾恢复 → 演练”页面中止。',
+    en: 'Keep answering calls; some arrive on the DR line. Alarms about fenced nodes are expected. To stop it, abort it under Site → Drills.',
+    zh: '请照常接听，部分来电将从灾备线路呼入。节点被隔离的告警属正常现象。如需停止，请在“站点 → 演练”页面中止。',
   },
   'drills.run': { en: 'Run drill', zh: '发起演练' },
   'drills.start': { en: 'Start', zh: '开始演练' },
@@ -191,13 +191,13 @@ export const messages = {
   'auditDetail.drillSchedule': { en: 'Period, day and time: {value}', zh: '周期、日期和时间：{value}' },
   'alarm.drillFailed': { en: 'The last drill failed: {drill}', zh: '最近一次演练失败：{drill}' },
   'alarm.drillFailed.next': {
-    en: 'Open the drill under Recovery → Drills, repair what it found, and repeat it.',
-    zh: '请在“容灾恢复 → 演练”页查看失败原因，排除故障后重新演练。',
+    en: 'Open the drill under Site → Drills, repair what it found, and repeat it.',
+    zh: '请在“站点 → 演练”页查看失败原因，排除故障后重新演练。',
   },
   'alarm.drillOverdue': { en: 'A scheduled drill is overdue: {drill}', zh: '定时演练已逾期：{drill}' },
   'alarm.drillOverdue.next': {
-    en: 'Run the drill under Recovery → Drills.',
-    zh: '请在“容灾恢复 → 演练”页执行该演练。',
+    en: 'Run the drill under Site → Drills.',
+    zh: '请在“站点 → 演练”页执行该演练。',
   },
   'fault.service': { en: '{role} ({name})', zh: '{role}（{name}）' },
   'fault.not-responding': { en: 'not responding', zh: '无响应' },

@@ -5,8 +5,8 @@ export const messages = {
   'about.hardware': { en: 'Disks, RAID and the UPS.', zh: '磁盘、RAID 和 UPS。' },
   'nav.hardware': { en: 'Hardware', zh: '硬件' },
   'hardware.silent': {
-    en: 'The machine does not respond, or runs an older release. Check it under System → Nodes.',
-    zh: '该主机无响应，或运行的是旧版本。请在“系统 → 节点”中检查。',
+    en: 'The machine does not respond, or runs an older release. Check it under Site → Nodes.',
+    zh: '该主机无响应，或运行的是旧版本。请在“站点 → 节点”中检查。',
   },
   'hardware.machine': { en: 'Machine {node}', zh: '主机 {node}' },
   'hardware.ups': { en: 'UPS', zh: 'UPS' },
@@ -100,8 +100,8 @@ export const messages = {
   'audit.upsChanged': { en: 'Changed the UPS settings', zh: '修改 UPS 设置' },
   'alarm.upsOnBattery': { en: 'Machine {node} is running on battery', zh: '主机 {node} 正在由电池供电' },
   'alarm.upsOnBattery.next': {
-    en: 'Have the power restored. System → Hardware shows the time left. One node of a pair will move its calls to the other and shut down.',
-    zh: '请尽快恢复供电。剩余时间见“系统 → 硬件”。双机中的一个节点将把通话切换到对端后关机。',
+    en: 'Have the power restored. Settings → Hardware shows the time left. One node of a pair will move its calls to the other and shut down.',
+    zh: '请尽快恢复供电。剩余时间见“设置 → 硬件”。双机中的一个节点将把通话切换到对端后关机。',
   },
   'alarm.upsBatteryCritical': {
     en: 'The UPS battery of machine {node} is almost empty',
@@ -129,8 +129,8 @@ export const messages = {
   },
   'alarm.upsUnreadable': { en: 'Machine {node} cannot read its UPS', zh: '主机 {node} 无法读取 UPS' },
   'alarm.upsUnreadable.next': {
-    en: 'The machine keeps running, but would not notice a power failure. Check the cable or network card, and the settings under System → Hardware.',
-    zh: '主机继续运行，但无法发现市电中断。请检查连接线或网络管理卡，以及“系统 → 硬件”中的设置。',
+    en: 'The machine keeps running, but would not notice a power failure. Check the cable or network card, and the settings under Settings → Hardware.',
+    zh: '主机继续运行，但无法发现市电中断。请检查连接线或网络管理卡，以及“设置 → 硬件”中的设置。',
   },
   'alarm.diskFailing': {
     en: 'Disk {serial} of machine {node} is failing',
@@ -161,24 +161,24 @@ export const messages = {
     zh: '主机 {node} 的 RAID 阵列缺少磁盘',
   },
   'alarm.raidDegraded.next': {
-    en: 'Another failure would stop the machine. Replace the disk, and add the new one under Disks at the console. System → Hardware shows the disks that still work.',
-    zh: '再有磁盘损坏，主机将停止运行。请更换磁盘，并在控制台的 Disks 菜单中加入新磁盘。仍正常的磁盘见“系统 → 硬件”。',
+    en: 'Another failure would stop the machine. Replace the disk, and add the new one under Disks at the console. Settings → Hardware shows the disks that still work.',
+    zh: '再有磁盘损坏，主机将停止运行。请更换磁盘，并在控制台的 Disks 菜单中加入新磁盘。仍正常的磁盘见“设置 → 硬件”。',
   },
   'alarm.raidRebuilding': {
     en: 'A RAID array of machine {node} is being rebuilt',
     zh: '主机 {node} 的 RAID 阵列正在重建',
   },
   'alarm.raidRebuilding.next': {
-    en: 'Do not remove a disk until it has finished. System → Hardware shows the progress.',
-    zh: '重建完成前请勿拔出磁盘。进度见“系统 → 硬件”。',
+    en: 'Do not remove a disk until it has finished. Settings → Hardware shows the progress.',
+    zh: '重建完成前请勿拔出磁盘。进度见“设置 → 硬件”。',
   },
   'alarm.rebootRequired': {
     en: 'Machine {node} must be rebooted to complete its Debian updates',
     zh: '主机 {node} 须重启才能完成 Debian 更新',
   },
   'alarm.rebootRequired.next': {
-    en: 'After the upgrade has ended, reboot one node at a time under System → Nodes. Reboot a witness or vault host at its console.',
-    zh: '升级结束后，请在“系统 → 节点”中逐个重启节点；仲裁节点和密钥库主机请在其控制台重启。',
+    en: 'After the upgrade has ended, reboot one node at a time under Site → Nodes. Reboot a witness or vault host at its console.',
+    zh: '升级结束后，请在“站点 → 节点”中逐个重启节点；仲裁节点和密钥库主机请在其控制台重启。',
   },
 
   'startCheck.title': { en: 'Will it come back by itself?', zh: '重启后能否自行恢复？' },
@@ -296,48 +296,48 @@ export const messages = {
     zh: '主机 {node} 缺少启动所需的文件',
   },
   'alarm.start.kernelMissing.next': {
-    en: 'Do not reboot it. If no upgrade is running, check its disks, and replace the machine under System → Nodes.',
-    zh: '请勿重启。若当前没有进行升级，请检查其磁盘，并在“系统 → 节点”中更换该主机。',
+    en: 'Do not reboot it. If no upgrade is running, check its disks, and replace the machine under Site → Nodes.',
+    zh: '请勿重启。若当前没有进行升级，请检查其磁盘，并在“站点 → 节点”中更换该主机。',
   },
   'alarm.start.portMissing': {
     en: 'A network port of machine {node} is missing',
     zh: '主机 {node} 缺少已配置的网口',
   },
   'alarm.start.portMissing.next': {
-    en: 'Check the network card, or choose another port under System → Network.',
-    zh: '请检查网卡，或在“系统 → 网络”中改选其他网口。',
+    en: 'Check the network card, or choose another port under Settings → Network.',
+    zh: '请检查网卡，或在“设置 → 网络”中改选其他网口。',
   },
   'alarm.start.noTime': {
     en: 'No time server answers machine {node}',
     zh: '主机 {node} 没有可用的时间服务器',
   },
   'alarm.start.noTime.next': {
-    en: 'It may start with a wrong clock. Enter a time server under System → Network, or at the console of a vault host.',
-    zh: '重启后时钟可能不准。请在“系统 → 网络”中填写时间服务器；密钥库主机请在其控制台填写。',
+    en: 'It may start with a wrong clock. Enter a time server under Settings → Network, or at the console of a vault host.',
+    zh: '重启后时钟可能不准。请在“设置 → 网络”中填写时间服务器；密钥库主机请在其控制台填写。',
   },
   'alarm.start.timeRefused': {
     en: 'Machine {node} does not accept the time of its time servers',
     zh: '主机 {node} 未采用时间服务器提供的时间',
   },
   'alarm.start.timeRefused.next': {
-    en: 'They are not synchronised themselves, or they disagree. Have them checked, or enter others under System → Network.',
-    zh: '这些服务器自身未同步，或彼此不一致。请检查它们，或在“系统 → 网络”中改用其他服务器。',
+    en: 'They are not synchronised themselves, or they disagree. Have them checked, or enter others under Settings → Network.',
+    zh: '这些服务器自身未同步，或彼此不一致。请检查它们，或在“设置 → 网络”中改用其他服务器。',
   },
   'alarm.start.dnsSilent': {
     en: 'A DNS server does not answer machine {node}',
     zh: '主机 {node} 的 DNS 服务器无应答',
   },
   'alarm.start.dnsSilent.next': {
-    en: 'Check the server, or replace it under System → Network.',
-    zh: '请检查该服务器，或在“系统 → 网络”中更换。',
+    en: 'Check the server, or replace it under Settings → Network.',
+    zh: '请检查该服务器，或在“设置 → 网络”中更换。',
   },
   'alarm.start.nameUnknown': {
     en: 'Machine {node} cannot look up its time server',
     zh: '主机 {node} 无法解析时间服务器的域名',
   },
   'alarm.start.nameUnknown.next': {
-    en: "Under System → Network, enter a DNS server that knows the name, or the time server's IP address.",
-    zh: '请在“系统 → 网络”中填写能解析该域名的 DNS 服务器，或改填时间服务器的 IP 地址。',
+    en: "Under Settings → Network, enter a DNS server that knows the name, or the time server's IP address.",
+    zh: '请在“设置 → 网络”中填写能解析该域名的 DNS 服务器，或改填时间服务器的 IP 地址。',
   },
   'alarm.start.certificateInvalid': {
     en: 'A certificate of machine {node} has expired, is damaged or lacks its key',

@@ -192,7 +192,7 @@ export const messages = {
     zh: '灾备切换后有短信、外呼或 HIS 回写暂缓发送',
   },
   'alarm.workHeld.next': {
-    en: 'Open Recovery → DR promotion, and release them or decide not to send them.',
+    en: 'Open Site → DR promotion, and release them or decide not to send them.',
     zh: '请在灾备切换页面放行，或选择不再发送。',
   },
   'audit.heldWorkReleased': { en: 'Released work held since a DR promotion', zh: '放行灾备切换后暂缓的内容' },

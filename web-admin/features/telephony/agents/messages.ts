@@ -50,8 +50,8 @@ export const messages = {
   'shortcuts.title': { en: 'Shortcuts', zh: '快捷键' },
 
   'seatPage.noAgent': {
-    en: 'Your account is not linked to an agent. Ask operations or the duty manager to link it under Team → People.',
-    zh: '此账号未关联坐席工号。请联系运维或值班主任在“团队 → 人员”页关联。',
+    en: 'Your account is not linked to an agent. Ask operations or the duty manager to link it under Settings → People.',
+    zh: '此账号未关联坐席工号。请联系运维或值班主任在“设置 → 人员”页关联。',
   },
   'seatPage.where': { en: 'Log in to an extension', zh: '选择分机并签入' },
   'seatPage.stillIn': {

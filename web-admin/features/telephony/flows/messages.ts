@@ -72,7 +72,7 @@ export const messages = {
     zh: '您开始编辑后，版本 {version} 已被启用。发布此草稿会覆盖该版本的修改。',
   },
   'flows.lacksDepartment': {
-    en: 'The IVR flow “{flow}” names a missing department, and raises an alarm while a number uses it. Choose another department in the flow, or add one with this ID under Call handling → Departments.',
+    en: 'The IVR flow “{flow}” names a missing department, and raises an alarm while a number uses it. Choose another department in the flow, or add one with this ID under Settings → Departments.',
     zh: 'IVR 流程“{flow}”引用了不存在的科室，号码使用该流程时会产生告警。请在流程中另选科室，或在科室页面新增该 ID 的科室。',
   },
   'flows.stepLacksDepartment': {
@@ -178,8 +178,8 @@ export const messages = {
     zh: '播报选项并等待一个按键。急救键和人工键会自动播报。',
   },
   'flowHelp.intent': {
-    en: 'Asks what the caller needs and routes by the rules under Call handling → Phrases. A key, silence or repeated misunderstanding takes the “Use keys” exit. Without speech recognition the step is skipped.',
-    zh: '询问来电者的需求，并按“呼叫处理 → 关键词与意图”页面的规则转接。按键、无应答或多次未听懂时，走“改用按键”出口。语音识别不可用时跳过此步骤。',
+    en: 'Asks what the caller needs and routes by the rules under Settings → Phrases. A key, silence or repeated misunderstanding takes the “Use keys” exit. Without speech recognition the step is skipped.',
+    zh: '询问来电者的需求，并按“设置 → 关键词与意图”页面的规则转接。按键、无应答或多次未听懂时，走“改用按键”出口。语音识别不可用时跳过此步骤。',
   },
   'flowHelp.assistant': {
     en: 'Books, moves and cancels appointments, finds the right department and answers questions, by voice or by keys. It checks the identity itself, reads every change back, and hands over to an agent after two failures.',
@@ -190,7 +190,7 @@ export const messages = {
     zh: '接收一串数字，以 # 结束。此时按 * 转急救。',
   },
   'flowHelp.hours': {
-    en: 'Branches on whether a department is open. Its hours are set under Call handling → Departments.',
+    en: 'Branches on whether a department is open. Its hours are set under Settings → Departments.',
     zh: '按科室当前是否在工作时间分流。工作时间在科室页面设置。',
   },
   'flowHelp.condition': {
@@ -270,7 +270,7 @@ export const messages = {
   'flowField.hisDepartment': { en: 'HIS department code', zh: 'HIS 科室代码' },
   'flowField.requestId': { en: 'Request', zh: '请求' },
   'flowFieldHelp.requestId': {
-    en: 'Requests are defined in an HTTP interface under Connections → HIS interfaces. After changing one, choose it here again.',
+    en: 'Requests are defined in an HTTP interface under Settings → HIS interfaces. After changing one, choose it here again.',
     zh: '请求在 HIS 接口页面的 HTTP 接口中定义。修改请求后，请在此重新选择一次。',
   },
   'flows.results': {
@@ -398,7 +398,7 @@ export const messages = {
     zh: '服务不可用时，来电可能未转人工就被挂断。请把“{exit}”连接到队列或菜单。',
   },
   'flowProblem.unknownDepartment': {
-    en: 'The department “{value}” does not exist. Choose another, or add it under Call handling → Departments.',
+    en: 'The department “{value}” does not exist. Choose another, or add it under Settings → Departments.',
     zh: '科室“{value}”不存在。请另选一个，或先在科室页面新增。',
   },
   'flowProblem.digitRange': {

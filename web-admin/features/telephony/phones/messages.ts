@@ -279,16 +279,16 @@ export const messages = {
     zh: '节点 {node} 未应用最新的话机和中继配置',
   },
   'alarm.calls.devicesNotApplied.next': {
-    en: 'Correct the cause shown below, or restore an earlier version under Connections → Phones.',
-    zh: '请排除下方所示的原因，或在“接入管理 → 话机”页恢复较早的版本。',
+    en: 'Correct the cause shown below, or restore an earlier version under Settings → Phones.',
+    zh: '请排除下方所示的原因，或在“设置 → 话机”页恢复较早的版本。',
   },
   'alarm.trunkChangeUndone': {
     en: 'A change cut off the last emergency trunk ({trunks}), and was undone',
     zh: '一项修改使最后一条急救中继（{trunks}）中断，已自动撤销',
   },
   'alarm.trunkChangeUndone.next': {
-    en: 'The earlier settings are in use again. Check the new ones with the carrier before you save them again. The versions under Connections → Phones show what was changed.',
-    zh: '已恢复修改前的设置。请与运营商核对新设置后再保存。修改内容见“接入管理 → 话机”页的版本记录。',
+    en: 'The earlier settings are in use again. Check the new ones with the carrier before you save them again. The versions under Settings → Phones show what was changed.',
+    zh: '已恢复修改前的设置。请与运营商核对新设置后再保存。修改内容见“设置 → 话机”页的版本记录。',
   },
   'alarm.mediaNetworksNotApplied': {
     en: 'The firewall of node {node} cannot be updated, so new trunks and phone networks may have no audio',

@@ -34,8 +34,8 @@ export const messages = {
     zh: '{count} 通来电将不再转为急救',
   },
   'routing.triggersHelp': {
-    en: 'Call history keeps only the phrase that matched, and transcripts stay encrypted, so a dry run cannot test new phrases. Try those under Call handling → Phrases.',
-    zh: '通话历史只保存命中的关键词，转写文本保持加密，因此试运行无法检验新增的关键词。请在“呼叫处理 → 关键词与意图”页面试句。',
+    en: 'Call history keeps only the phrase that matched, and transcripts stay encrypted, so a dry run cannot test new phrases. Try those under Settings → Phrases.',
+    zh: '通话历史只保存命中的关键词，转写文本保持加密，因此试运行无法检验新增的关键词。请在“设置 → 关键词与意图”页面试句。',
   },
   'routing.untried': {
     en: 'This version has had no dry run. Its effect on emergency calls is unknown.',

@@ -91,7 +91,7 @@ export const messages = {
   'roster.dayOff': { en: 'Off', zh: '休息' },
   'roster.leave': { en: 'Leave', zh: '休假' },
   'roster.noAgents': {
-    en: 'Your departments have no agents. Add them under Team → People.',
+    en: 'Your departments have no agents. Add them under Settings → People.',
     zh: '您的科室还没有坐席，请先在坐席页面添加。',
   },
   'roster.gridHelp': {
@@ -220,7 +220,7 @@ export const messages = {
   'suggestions.trial': { en: 'Dry run of routing version {version}', zh: '试运行路由版本 {version}' },
   'suggestions.apply': { en: 'Activate version {version}', zh: '启用版本 {version}' },
   'suggestions.applied': {
-    en: 'Routing version {version} is active. You can roll it back under Call handling → Routing.',
+    en: 'Routing version {version} is active. You can roll it back under Settings → Routing.',
     zh: '路由版本 {version} 已启用，可在路由页面回滚。',
   },
   'suggestionTitle.keyword': {

@@ -19,8 +19,8 @@ export const messages = {
     zh: '您的科室还没有坐席。请点击“新增坐席”。',
   },
   'console.noDepartments': {
-    en: 'Your account has no departments. Ask the security administrator to assign them under Team → People.',
-    zh: '您的账号尚未分配科室。请联系安全管理员在“团队 → 人员”页面分配。',
+    en: 'Your account has no departments. Ask the security administrator to assign them under Settings → People.',
+    zh: '您的账号尚未分配科室。请联系安全管理员在“设置 → 人员”页面分配。',
   },
 
   'help.ask': { en: 'Ask for help', zh: '求助主管' },

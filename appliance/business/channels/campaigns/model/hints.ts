@@ -15,8 +15,8 @@ export const campaignHints = defineHints('campaign', {
     zh: '没有任何 HIS 接口轮询或接收出院和就诊记录。请运维人员在 HIS 接口中添加。',
   },
   noCorrection: {
-    en: 'The SMS provider has no approved template for a correction, so the staff must call each patient whose appointment changes. Under Connections → SMS, add one with the same wording after “预约信息有变更，请以本次通知为准：”. A wording without the date or the time needs one after “预约时间变更为{date}{time}，请以本次通知为准：”.',
-    zh: '短信服务商没有已审核的更正模板，预约变更时只能由工作人员逐一致电。请在“接入管理 → 短信”中添加模板，内容为“预约信息有变更，请以本次通知为准：”加原模板内容。原模板不含日期或时间的，需要以“预约时间变更为{date}{time}，请以本次通知为准：”开头的模板。',
+    en: 'The SMS provider has no approved template for a correction, so the staff must call each patient whose appointment changes. Under Settings → SMS, add one with the same wording after “预约信息有变更，请以本次通知为准：”. A wording without the date or the time needs one after “预约时间变更为{date}{time}，请以本次通知为准：”.',
+    zh: '短信服务商没有已审核的更正模板，预约变更时只能由工作人员逐一致电。请在“设置 → 短信”中添加模板，内容为“预约信息有变更，请以本次通知为准：”加原模板内容。原模板不含日期或时间的，需要以“预约时间变更为{date}{time}，请以本次通知为准：”开头的模板。',
   },
   noLinkAddress: {
     en: 'The links have no address. Enter it in the follow-up settings, or add another channel.',
