@@ -45,7 +45,7 @@ const HARMLESS_NEGATION =
 const DEMAND = /(?<!主)要|想|希望|最好|必须|[帮给替把改换退挂约另再科]|取消/;
 /** The patient has something else to do. */
 const ENGAGED = anyOf(
-  '[上值加]夜?班|上[课学]|有[点个些]?(?:急?事|[课会]|安排|别的)|开会|出[差国门远]|考试|培训|外地|老家|旅[游行]|[太很较挺]忙|冲突|撞|住院|手术|照顾|[接送带看](?:孩子|孙子?|娃)|(?:参加)?婚礼|下大?[雨雪]',
+  '[上值加]夜?班|上[课学]|有[点个些]?(?:急?事|[课会]|安排|别的)|开会|出[差国门远]|考试|培训|外地|老家|旅[游行]|[太很较挺]忙|冲突|撞|住院|手术|照顾|[接送带看](?:孩子|孙子?|娃)|(?:参加)?婚礼|来了?(?:客人?|亲戚)|搬家|下大?[雨雪]',
   anyWord('work(?:ing)?|busy|away|meeting|trip|travel\\w*|came up'),
 );
 const IS_ENGAGED = new RegExp(ENGAGED);
@@ -61,7 +61,7 @@ export const OTHER_PERSON = pattern(
 );
 /** The subject is the patient or is left out. Adverbs and a time may stand on either side of it. */
 const LEAD =
-  '(?:[那嗯哦啊我咱@就也都会还]|到时候?|那天|当天|正好|刚好|反正|一定|肯定|可以|已经|主要|是|这样|这下|[准按]时|提前|早点儿?|自己){0,8}';
+  '(?:[那嗯哦啊我咱@就也都会还]|到时候?|那天|当天|正好|刚好|反正|一定|肯定|可以|已经|主要|是|这样|这下|[准按]时|提前(?:[半一十两二]{1,2}个?(?:小时|分钟|会儿?)|@)?|早点儿?|自己){0,8}';
 const PAPERS = '[^,]{0,8}(?:[卡证单本药钱盒]|片子?|单子|报告|病历|资料|材料|结果)';
 /**
  * What a patient says who is going to come. Each is a whole clause, whose free words cannot turn it round: 去 takes no
@@ -71,12 +71,14 @@ const SUPPORTS_VISIT = new RegExp(
   `^${LEAD}${anyOf(
     // How, with what and why the patient comes.
     '(?:[坐乘搭骑][^,]{1,4}?|[开打]个?车|走着|空腹|空着肚子|请个?假|带我)?(?:过?[去来]|到|出[门发]|见)(?:看病|就诊|报到|取号)?',
-    `(?:记得)?(?:带[上着好齐]?${PAPERS}|把?${PAPERS}都?带[上着好齐])(?:过?[去来])?`,
+    `(?:记得)?(?:带[上着好齐]?${PAPERS}|把?${PAPERS}(?:[都也]|一[起块]儿?){0,2}[带拿][上着好齐过来去]+)(?:过?[去来])?(?:给(?:&|医生|大夫)看看?)?`,
     ERRAND,
-    '(?:[跟和向](?:单位|公司|领导))?请[了好个半一天]{0,3}假|休息|[放休]假|有空|有时间|闲着|起得早|早起|[空]着?[腹肚]子?',
+    '[准按]时|守时',
+    '(?:[跟和向](?:单位|公司|领导))?请[了好个半一天]{0,3}假|休息|[放休]假|有空|有(?:的是)?时间|退休了?(?:有的是时间)?|不用再?请假|闲着|起得早|早起|[空]着?[腹肚]子?',
     '记(?:一?下来?|[住好着]|在[^,]{1,4})|[定设上]个?闹钟|去?准备(?:一下|好)?|知道|明白',
     // That it suits.
     '(?:[&这你您离][^,更比]{0,7}|时间|服务|效率|态度)?(?:[挺很真太蛮也还]|正)+(?:好|快|棒|(?<!太)近|高|方便|合适|周到|省[事心]|贴心|耐心|满意)|正好',
+    '(?:这个?(?:时间|点儿?|天)我?)?(?:方便|合适)|正合(?:我意|适)|求之不得|再好不过',
     '(?:方便|放心|踏实|省[事心])多?|(?:总算|终于|可算)(?:[挂约改抢][上到好成]|有号|弄好|办好|搞定)|听[你您]的?(?:安排)?|(?<same>[早晚远贵]一?点儿?)就\\k<same>',
     // Earlier visits.
     '(?:上次|[之以]前|一直)[^,]{0,3}[&他她](?:给我)?看|老(?:毛病|病[号人])|[第头]一[次回](?:[去来](?:你们)?(?:医院|这儿?|看病)?)?',
@@ -85,8 +87,8 @@ const SUPPORTS_VISIT = new RegExp(
 );
 /** These give the reason for saying yes, in words that would otherwise be a reservation. */
 const URGES =
-  /^(?:省得|免得)[^,]{0,3}(?:再跑|白跑|排队|忘|没号)了?,?$|^我?怕[^,]{0,4}没号了?,?$|^(?:别的|其他)时间我?[也都]+(?:没空|不行)|^不挑了/;
-const GIVES_UP_OLD = /^(?:原来|[之以]前)的?(?:那个)?号?就?(?:不要了|[取消退掉]{1,2}了?吧?),?$/;
+  /^(?:省得|免得)[^,]{0,3}(?:再跑|白跑|排队|忘|没号)了?,?$|^我?怕[^,]{0,4}没号了?,?$|^(?:别的|其他)时间我?[也都]+(?:没空|不行)|^不挑了|^(?:别|不然|省得|免得)[让被叫]别?人抢[了走]{1,2},?$/;
+const GIVES_UP_OLD = /^(?:原来|[之以]前)的?(?:那个)?号?就?(?:[帮给]我)?(?:不要了|[取消退掉]{1,2}了?吧?),?$/;
 const SUPPORTS_VISIT_EN = new RegExp(
   `^ ?(?:and )?${anyOf(
     '(?:i will|ill|i can|well) (?:come|be there|drive|walk|take (?:the|a) \\w+|bring my (?:\\w+ )?(?:card|id|\\w+s))(?: early| on time)?',
@@ -106,7 +108,7 @@ const SUPPORTS_CANCELLING = new RegExp(
     `(?:[要得]去?|去|回)?${ENGAGED}`,
     '(?:已经|病|都|也)好了|好[多些转]了|好得差不多|没事了|不[疼痛烧咳痒晕难][受嗽]?了|退烧了|康复|痊愈',
     '[在去]?(?:别的|其[他它]的?|别家|附近的?|社区)(?:医院|地方|诊所)?看[过了好]+|看[过完]了|[挂约](?:错科?|重复?|多)了|感冒了|生病了|不舒服',
-    '(?:以后|下次|改天|回头|过[几两]天|过[段阵]|到时候?|有空|有时间|有需要|回来|忙完)[^,不]{0,4}再(?:重新)?(?:预?约|挂号?|来|去)|[留让]给(?:别|其他|有?需要的)(?:病?人|患者)',
+    '(?:以后|下[次回]|改天|回头|过[几两]天|过[段阵]|到时候?|有空|有时间|有需要|回来|忙完)[^,不]{0,4}再(?:重新)?(?:预?约|挂号?|来|去)|[留让]给(?:别|其他|有?需要的)(?:病?人|患者)',
     '不好意思|抱歉|对不起|(?:给你们)?添麻烦',
     anyWord('sorry|better now|feel(?:ing)? (?:better|fine)|recovered'),
   ),
@@ -159,6 +161,7 @@ export function isConsent(said: readonly ConsentClause[], change: Change): boole
       !(isRemark(one, change) || (change === 'cancel' && AFFIRMS.test(text) && DISCARDS.test(one.skeleton))),
   );
   // Before 就这个, 算了 gives up a wish and not the request.
-  const settled = change === 'cancel' ? text : text.replace(/^那?算了,(?=那?就[这它他她])/, '');
+  const settled =
+    change === 'cancel' ? text : text.replace(/^那?算了,?(?:不[挑换]了)?,(?=那?就[这它他她])/, '');
   return isAgreement(settled, change) || isAgreement(rest.map(({ skeleton }) => skeleton).join(''), change);
 }

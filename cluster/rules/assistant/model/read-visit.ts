@@ -17,11 +17,14 @@ const EXISTING = pattern(
   '[约挂订][的了好过]|的#?的?(?:号|预约|门诊)|那个(?:号|预约)|有个[^,]{0,4}(?:号|预约)',
   anyWord('my [a-z@# ]{0,12}(?:appointment|booking)'),
 );
-const SEEKS_SLOT = /还?有没?有?号|号还?有|[能可]以?[挂约]/;
+const SEEKS_SLOT = /还?有没?有?号|号还?有|[能可]以?[挂约]|都没[挂约抢][上到]/;
+/** The classifier takes these for questions about the hospital's rules. */
+const FORGOT = /忘了?我?[约挂]的|我是不是还?有个号|(?:几|哪天|时候)去?看病?来着/;
 
 /** Returns what a patient tells of an appointment without asking for a change. */
-export function readNotice(skeleton: string): 'late' | 'keeps' | 'has' | undefined {
+export function readNotice(skeleton: string): 'late' | 'keeps' | 'has' | 'forgot' | undefined {
   if (SEEKS_SLOT.test(skeleton)) return undefined;
+  if (FORGOT.test(skeleton)) return 'forgot';
   const isExisting = EXISTING.test(skeleton);
   if (LATE.test(skeleton) && (isExisting || /[我@]|\bi/.test(skeleton))) return 'late';
   if (/@我?(?:照[常旧]|[按准]时)/.test(skeleton) || (isExisting && KEEPS.test(skeleton))) return 'keeps';

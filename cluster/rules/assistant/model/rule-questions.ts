@@ -3,6 +3,7 @@
  * all of such a sentence is better evidence than its verbs.
  */
 import { isWordedAsQuestion } from '../../knowledge/model/find-answer.js';
+import { readNotice } from './read-visit.js';
 import type { Intent, Understanding } from './understanding.js';
 
 /** Higher than for quoting, because the sentence has another reading. */
@@ -26,6 +27,7 @@ export function mayAskAboutRules(
   // The free slots answer 周六能看牙吗 better than the opening hours do.
   if (intent === 'book' && wish?.wanted[0]?.from !== undefined && guidance.matches.length > 0) return false;
   if (intent === 'book' && (asksDays ?? doctors) !== undefined) return false;
+  if (intent === 'appointments' && readNotice(text) === 'forgot') return false;
   const isReply = answer !== undefined || choice !== undefined;
   return MISTAKEN.includes(intent) && alsoIntent === undefined && !isReply && isWordedAsQuestion(text);
 }

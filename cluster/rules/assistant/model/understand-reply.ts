@@ -176,7 +176,7 @@ function decideRequest(
     return { intent: 'book' };
   // A patient who only speaks of an appointment is shown it. Booking or changing one would be a guess.
   const notice = stated.length === 0 ? readNotice(skeleton) : undefined;
-  const isQuestionOnRules = intent === 'question' && isQuestion(skeleton);
+  const isQuestionOnRules = intent === 'question' && isQuestion(skeleton) && notice !== 'forgot';
   if (notice === 'has' ? intent === 'book' : notice !== undefined && !isQuestionOnRules)
     return { intent: 'appointments' };
   // A refused time makes 挂周五眼科，上午去不了 resemble a cancellation.

@@ -115,6 +115,20 @@ function select(
   return proceed(withSubject(next, heard.understanding.patient, false), world);
 }
 
+/** 上午的就行 accepts each of three morning slots, so the first is read back. A reply with other words may have meant more. */
+function findAnyOffered(turn: Turn, task: Task, offered: readonly Visit[]): Transition | undefined {
+  const { heard } = turn;
+  const { isQuestion, mayNamePatient, when } = heard.understanding;
+  const [first] = offered;
+  const accepts =
+    /(?:的|吧|就[行好]|[都也]行|可以)\p{P}?$/u.test(heard.text) &&
+    heard.places.length === 0 &&
+    (isQuestion ?? mayNamePatient ?? when?.time) === undefined &&
+    wishOf(heard.understanding).refused.length === 0 &&
+    offered.every((one) => isDescribed(one, heard));
+  return first !== undefined && accepts ? select(turn, task, first, offered) : undefined;
+}
+
 export const readSlot: TaskReader = (turn, task) => {
   const { state, heard, world } = turn;
   const { extreme, control, objectsTo, repair, isQuestion, direction } = heard.understanding;
@@ -135,7 +149,8 @@ export const readSlot: TaskReader = (turn, task) => {
     (wishOf(heard.understanding).wanted.length > 0 && !hasValues(heard) && isQuestion === undefined)
   )
     return pursue(turn, { ...task, extreme: 'first' });
-  if (hasValues(heard)) return findCorrection(turn) ?? repeat(say(state, 'chooseOne'));
+  if (hasValues(heard))
+    return findAnyOffered(turn, task, offered) ?? findCorrection(turn) ?? repeat(say(state, 'chooseOne'));
   if ((control === 'more' && objectsTo !== 'day') || objectsTo === 'choice') return turnPage(state, world);
   if (isPlainNo(turn) && /第|first|second|third/i.test(heard.text)) return repeat(say(state, 'chooseOne'));
   return (

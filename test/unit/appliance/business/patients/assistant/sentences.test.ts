@@ -29,12 +29,29 @@ async function assertReplies(
   assert.equal(wrong, []);
 }
 
+spec('replies that leave nothing open', { deadlineMs: 60_000 }, (it) => {
+  it('reads the first slot back if the reply accepts all that are on offer', async () => {
+    await assertReplies('挂周三上午眼科', {
+      '周三上午的|上午的就行|就周三吧': /为您预约：1月6日.*<confirm>/,
+      '有上午的吗|周三上午眼科的': /<slot>$/,
+    });
+  });
+
+  it('shows the appointments to a patient who has forgotten them', async () => {
+    await assertReplies('', {
+      '忘了约的几点了|我那个号还在不在|我账号里有预约没|我是不是还有个号没去看': /查到以下预约/,
+    });
+  });
+});
+
 spec('a read-back', { deadlineMs: 120_000 }, (it) => {
   it('takes a yes with a remark for a yes', async () => {
     await assertReplies(BOOKING, {
       '好的，我老伴陪我来|可以，我让儿子开车送我过去|行，那天我正好休息|对，就是去开个药|行行行，总算挂上了|好，就他了':
         /预约成功/,
       '没问题，我带上医保卡|好的，太方便了|对，最近眼睛老是干|嗯好，我周五请个假|好的我坐地铁过去|可以，上次就是林医生看的':
+        /预约成功/,
+      '可以，我把以前的片子也带着|好的，我一定准时|好的，正合我意|可以，这个时间我方便|ok，帮我锁定|算了不挑了，就这个':
         /预约成功/,
       '好的，我不会迟到的|我记下了，就这样吧|Yes, my son will drive me': /预约成功/,
     });
@@ -54,7 +71,7 @@ spec('a read-back', { deadlineMs: 120_000 }, (it) => {
     ].flatMap((line) => line.split(' '));
     const against = {
       [BOOKING]:
-        '那天我上班 我那天要出差 有点早 太贵了 我来不了 我去别家看 我自己去窗口挂 我下午去 我十点到 眼睛已经不疼了 要女医生 我不去了 我去社区看 我到时候看 我明年来 我陪老张去 我带小明来 我去看下日历 我来决定一下 我牙疼 子涵眼睛红 我查一下 我看看 我直接去医院 得有人陪我去 省得我去了',
+        '我不一定准时 这个时间我不方便 我退休了再来 我把片子拿去别的医院给医生看 那天我上班 我那天要出差 有点早 太贵了 我来不了 我去别家看 我自己去窗口挂 我下午去 我十点到 眼睛已经不疼了 要女医生 我不去了 我去社区看 我到时候看 我明年来 我陪老张去 我带小明来 我去看下日历 我来决定一下 我牙疼 子涵眼睛红 我查一下 我看看 我直接去医院 得有人陪我去 省得我去了',
       [MOVE]: '那天我上班 还是原来的好 不改了 我就不去了 有点晚',
       [CANCELLATION]:
         '我会去的 号给我留着 我不出差了 会议取消了 我请好假了 病还没好 别取消 我那天不上班 出差回来正好去 改到周五 不好意思搞错了 我现在有事 我忙完就过去',
