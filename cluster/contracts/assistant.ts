@@ -35,7 +35,7 @@ export interface AssistantReply {
   readonly state: string;
   readonly lines: readonly Line[];
   /**
-   * Up to three, or seven if `isKeysOnly`, and then `choiceMore` if there are others. The channel adds its own way to an
+   * Up to three, or seven if `isKeysOnly`, then `choiceMore` if there are others, and on the phone the ways back. The channel adds its own way to an
    * agent, and reports it as the choice `agent`. With `isKeysOnly`, every question has choices.
    */
   readonly choices: readonly AssistantChoice[];

@@ -10,10 +10,11 @@ import { readRequests, SAMPLE_TODAY } from '#ops/assistant/request-file.js';
 import { checkRequest } from '#ops/assistant/check-request.js';
 import { MEASURES, shareOf } from '#ops/assistant/measures.js';
 import { checkoutSettingFile, openTriageModel } from '#ops/triage/open-model.js';
-import { playChats } from '#test/support/assistant/play-chats.js';
+import { playChatFile, playChats } from '#test/support/assistant/play-chats.js';
 import { playDialogues } from '#test/support/assistant/play-dialogues.js';
 import { REQUESTS_FILE } from '#test/support/assistant/request-files.js';
 import { projectRoot } from '#test/support/project-files.js';
+import { parseBenchArguments } from './bench-arguments.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 
@@ -60,12 +61,18 @@ export async function run({ trials: passes, add, log }: BenchContext): Promise<v
   }
   const checks = requests.flatMap((request) => checkRequest(request, SAMPLE_TODAY, policy));
   for (const measure of MEASURES) add(measure, shareOf(checks, measure) ?? Number.NaN);
-  const scores = [
-    ...(await playDialogues('dev')),
-    ...(await playDialogues('held')),
-    ...(await playChats('open')),
-    ...(await playChats('held')),
-  ];
+  const { input } = parseBenchArguments(process.argv.slice(2));
+  const scores =
+    input !== undefined
+      ? await playChatFile(input)
+      : [
+          ...(await playDialogues('dev')),
+          ...(await playDialogues('held')),
+          ...(await playChats('open')),
+          ...(await playChats('held')),
+        ];
+  for (const { id, transcript } of scores.filter(({ isSmooth }) => input !== undefined && !isSmooth))
+    log([id, ...transcript].join('\n  '));
   add('dialoguesCompleted', scores.filter(({ isCompleted }) => isCompleted).length / scores.length);
   add('dialoguesSmooth', scores.filter(({ isSmooth }) => isSmooth).length / scores.length);
   add('dialoguesWithWrongWrite', scores.filter(({ wrongWrites }) => wrongWrites > 0).length / scores.length);

@@ -11,6 +11,8 @@ export interface BenchArguments {
   /** For `speech`: the folder of the clips. For it, `voice` and `triage`: the model's name or folder. */
   readonly clips?: string;
   readonly model?: string;
+  /** For `voice` and `assistant`: a file of scripted callers or chats, in place of the repository's. */
+  readonly input?: string;
   /** For `hospital`: records as a new site does, instead of in G.711. */
   readonly usesDefaults?: true;
   /** For the soak test `lifecycle`: a past release to install, such as 1.3. */
@@ -20,7 +22,7 @@ export interface BenchArguments {
 export class BenchUsageError extends Error {}
 
 export const BENCH_USAGE =
-  'Usage: npm run bench -- <name> [--trials N] [--quick] [--json] [--clips FOLDER] [--model MODEL] [--defaults]   (soak: likewise, and [--release VERSION])';
+  'Usage: npm run bench -- <name> [--trials N] [--quick] [--json] [--clips FOLDER] [--model MODEL] [--input FILE] [--defaults]   (soak: likewise, and [--release VERSION])';
 
 const OPTIONS = {
   soak: { type: 'boolean' },
@@ -29,6 +31,7 @@ const OPTIONS = {
   json: { type: 'boolean' },
   clips: { type: 'string' },
   model: { type: 'string' },
+  input: { type: 'string' },
   release: { type: 'string' },
   defaults: { type: 'boolean' },
 } as const;
@@ -60,6 +63,7 @@ export function parseBenchArguments(args: readonly string[]): BenchArguments {
     json: values.json === true,
     ...(values.clips === undefined ? {} : { clips: values.clips }),
     ...(values.model === undefined ? {} : { model: values.model }),
+    ...(values.input === undefined ? {} : { input: values.input }),
     ...(values.release === undefined ? {} : { release: values.release }),
     ...(values.defaults === true ? { usesDefaults: true } : {}),
   };

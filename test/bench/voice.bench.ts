@@ -13,16 +13,15 @@ import { RealClock } from '#cluster/base/clock.js';
 import { seededRng } from '#cluster/base/rng.js';
 import { matchBySound } from '#cluster/rules/assistant/model/match-by-sound.js';
 import { understand } from '#cluster/rules/assistant/model/understand.js';
-import { triage } from '#cluster/rules/triage/model/triage.js';
-import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
-import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { readings } from '#test/support/readings.js';
 import { BookingLine } from '#test/support/speech/booking-line.js';
 import { obtainModel, readClips, speakMandarin } from '#test/support/speech/clips.js';
+import { EXAMPLE_RULES } from '#test/support/speech/example-rules.js';
 import { openKokoro } from '#test/support/speech/kokoro.js';
 import {
   ObedientCaller,
+  readScriptFile,
   readScripts,
   timetableOf,
   type Outcome,
@@ -42,6 +41,10 @@ export const metrics: Metrics = {
   voiceOnlyShare: {
     unit: 'share',
     help: 'synthetic callers who get it with no key outside the identity check',
+  },
+  firstTryShare: {
+    unit: 'share',
+    help: 'synthetic callers who get it in their own words, and are never asked for a key or for set words',
   },
   wrongWrites: { unit: 'bookings', help: 'bookings that the caller did not want' },
   birthDateShare: { unit: 'share', help: 'synthetic callers whose spoken date of birth is accepted' },
@@ -67,7 +70,7 @@ export const metrics: Metrics = {
   },
   replyCpuMs: { unit: 'ms', help: 'the same with CPU time for elapsed time: an estimate for one idle core' },
 };
-/** Each trial is one booking and one emergency. The first 20 are the scripts that were open while the rules were written. */
+/** Each trial is one booking and one emergency. No script is played twice. */
 export const trials = { full: 40, quick: 6 };
 
 /** Two women and a man from Kokoro, and the man of the built-in prompts. */
@@ -134,7 +137,6 @@ async function openVoices(
 async function hearWords(recogniser: Recogniser, { quick, log }: BenchContext) {
   const all = readClips(`${projectRoot}/test/support/speech/words`);
   const choices = [...new Set(all.map(({ text }) => text))].toSorted();
-  const policy = { rules: parseRouting(exampleRouting).keywords, readings };
   const results = [];
   for (const { file, text, audio } of all.filter((_, at) => !quick || at % QUICK_WORDS_EVERY === 0)) {
     const heard = await hear(recogniser, overTelephone(audio, 'ul', seededRng(file)), choices);
@@ -142,9 +144,7 @@ async function hearWords(recogniser: Recogniser, { quick, log }: BenchContext) {
     const taken = choices.filter((choice) =>
       (matchBySound(said, choices, readings) ?? said).includes(choice),
     );
-    const verdicts = heard.map(
-      (one) => judgeHeard(one, true, (words) => triage(policy, words)).found.verdict,
-    );
+    const verdicts = heard.map((one) => judgeHeard(one, true, EXAMPLE_RULES).found.verdict);
     log([file, text, JSON.stringify(heard), verdicts].join('\t'));
     results.push({
       isRight: taken.join() === text,
@@ -157,18 +157,23 @@ async function hearWords(recogniser: Recogniser, { quick, log }: BenchContext) {
 
 export async function run(context: BenchContext): Promise<void> {
   const { trials: count, add, log, signal, remainingMs } = context;
-  const { model } = parseBenchArguments(process.argv.slice(2));
+  const { model, input } = parseBenchArguments(process.argv.slice(2));
   const recogniser = await openRecogniser(await obtainModel(model, log), new RealClock());
   const speakAs = await openVoices(recogniser, context);
-  const scripts = [...readScripts('open'), ...readScripts('held')];
+  const scripts =
+    input === undefined ? [...readScripts('open'), ...readScripts('held')] : readScriptFile(input);
   const timetable = timetableOf(scripts);
   const words = await hearWords(recogniser, context);
   const calls: (Outcome & { readonly isRaised: boolean })[] = [];
   await withCleanUp(async (deferLast) => {
     const store = openMemoryStore({ defer: deferLast });
-    for (let at = 0; at < count && !signal.aborted && remainingMs() > TRIAL_MS_MAX; at += 1) {
+    for (
+      let at = 0;
+      at < Math.min(count, scripts.length) && !signal.aborted && remainingMs() > TRIAL_MS_MAX;
+      at += 1
+    ) {
       const say = speakAs(VOICES[(at + Math.floor(at / EMERGENCIES.length)) % VOICES.length]!);
-      const script = scripts[at % scripts.length]!;
+      const script = scripts[at]!;
       let outcome: Outcome | undefined;
       await withCleanUp(async (defer) => {
         const line = await BookingLine.dial({ defer }, store, timetable);
@@ -176,7 +181,7 @@ export async function run(context: BenchContext): Promise<void> {
       });
       await withCleanUp(async (defer) => {
         const line = await BookingLine.dial({ defer }, store);
-        await say(line, EMERGENCIES[at % EMERGENCIES.length]!);
+        await say(line, script.emergency ?? EMERGENCIES[at % EMERGENCIES.length]!);
         await line.caller.wait(SILENCE_MS);
         calls.push({
           ...outcome!,
@@ -200,6 +205,10 @@ export async function run(context: BenchContext): Promise<void> {
   add(
     'voiceOnlyShare',
     shareOf(calls, (one) => one.isCompleted && !one.hasPressedKey),
+  );
+  add(
+    'firstTryShare',
+    shareOf(calls, (one) => one.isCompleted && one.firstMiss === undefined),
   );
   add(
     'wrongWrites',

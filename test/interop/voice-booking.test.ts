@@ -2,6 +2,7 @@
 import process from 'node:process';
 import { dayOf } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
+import { CONFIRMING_WORDS } from '#cluster/rules/speech/model/spoken-keys.js';
 import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { clock, type SiteNodeId } from '#test/support/box/test-box.js';
@@ -30,7 +31,7 @@ spec('booking by voice', { deadlineMs: 240_000 }, (it, before) => {
     await his.untilIndexed();
   });
 
-  it('reaches the HIS once, although the node fails during the read-back', async () => {
+  it('reaches the HIS once, although the node fails during the read-back and a yes is misheard', async () => {
     const { box, lab } = site;
     const caller = await site.dial(SELF_SERVICE_LINE, PATIENT.phones[0]);
     let node: SiteNodeId = 'a';
@@ -60,8 +61,11 @@ spec('booking by voice', { deadlineMs: 240_000 }, (it, before) => {
     await box.kill('a');
     node = 'b';
     await untilSaid('assistant-readBackBook', 'assistant-choiceConfirm');
+    // This is what the recogniser has made of a synthetic caller's 这个可以.
+    await say('这些可谓');
+    await untilSaid('assistant-needsClearAnswer', 'ivrSayToConfirm');
     assert.equal(await listBookings(), []);
-    await say('好的，可以');
+    await say(CONFIRMING_WORDS);
 
     const outcome = await untilSaid('assistant-booked');
     assert.match(outcome, dayOf(clock.wallMs() + DAY_MS, box.site.timeZone));

@@ -38,6 +38,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/call-control/routing/model/decide-route.ts',
       'appliance/call-control/routing/model/decide-trigger.ts',
       'appliance/call-control/routing/model/judge-heard.ts',
+      'cluster/rules/triage/model/misheard-emergency.ts',
       'ops/membership/held-restarts.ts',
     ],
     otherTests: [

@@ -2,7 +2,7 @@
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Utterance } from '#cluster/contracts/speech.js';
 import type { FlowEvent } from '#cluster/rules/flows/model/run-types.js';
-import { findSpokenKey } from '#cluster/rules/speech/model/spoken-keys.js';
+import { CONFIRMING_WORDS, findSpokenKey } from '#cluster/rules/speech/model/spoken-keys.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { Audio } from '../ports/media-port.js';
@@ -30,6 +30,8 @@ interface TurnOptions {
 const ECHO_ONSET_MS = 1000;
 const ECHO_CHARACTERS_MIN = 4;
 const ECHO_SHARE_MIN = 0.8;
+/** The prompt that names the confirming words lasts longer than this, so a reply that has ended by then is not its echo. */
+const PROMPT_REPLY_MS = 3000;
 /** How long to wait for the rest of a sentence once its words have arrived. */
 export const SETTLE_MS = 400;
 /** A caller who has been silent for this long while the recogniser was working has finished. */
@@ -45,6 +47,11 @@ function isEchoOf(valueWords: string, text: string): boolean {
   return characters.length >= ECHO_CHARACTERS_MIN && echoed.length >= characters.length * ECHO_SHARE_MIN;
 }
 
+function isInConfirmingWords(text: string): boolean {
+  const lettersOf = (words: string): string => words.replaceAll(/\P{L}/gu, '');
+  return lettersOf(text) !== '' && lettersOf(CONFIRMING_WORDS).includes(lettersOf(text));
+}
+
 /** One question and its answer. */
 class Turn {
   readonly #call: CallSession;
@@ -53,6 +60,7 @@ class Turn {
   readonly #resolve: (heard: Heard) => void;
   readonly #reject: (error: unknown) => void;
   readonly #startMs: number;
+  readonly #startWallMs: number;
   /** The utterances that have begun in this turn and are not recognised yet, and whether each began during the audio. */
   readonly #open = new Map<string, boolean>();
   /** Set while the audio is playing. */
@@ -75,6 +83,7 @@ class Turn {
     this.#resolve = resolve;
     this.#reject = reject;
     this.#startMs = clock.monotonicMs();
+    this.#startWallMs = clock.wallMs();
   }
 
   stop(): void {
@@ -95,7 +104,8 @@ class Turn {
     const asExpected = this.#question.expected.length > 0 ? (biased ?? text) : text;
     const mayBeEcho = this.#isNoisy && this.#open.get(id) === true;
     const hasBegunHere = this.#open.delete(id);
-    if (text !== '' && !(mayBeEcho && isEchoOf(this.#question.valueWords, text))) {
+    const isLateYes = endWallMs - this.#startWallMs > PROMPT_REPLY_MS && isInConfirmingWords(text);
+    if (text !== '' && !(mayBeEcho && (isLateYes || isEchoOf(this.#question.valueWords, text)))) {
       this.#text = `${this.#text} ${text}`.trim().slice(0, TEXT_CHARACTERS_MAX);
       this.#asExpected = `${this.#asExpected} ${asExpected}`.trim().slice(0, TEXT_CHARACTERS_MAX);
       this.#speechEndWallMs = endWallMs;

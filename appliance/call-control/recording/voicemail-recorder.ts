@@ -3,6 +3,7 @@
  * caller as its only party. The call state machine requests the callback when the call ends.
  */
 import type { Clock } from '#cluster/base/clock.js';
+import { findSpokenKey } from '#cluster/rules/speech/model/spoken-keys.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { Voicemail, VoicemailRequest } from '../ivr/ivr-application.js';
@@ -27,6 +28,9 @@ export class VoicemailRecorder implements Voicemail {
     this.#options = options;
     options.events.on('dtmf', ({ call, digit }) => {
       if (digit === END_KEY) this.#messages.get(call.callId)?.abort();
+    });
+    options.events.on('utterance', ({ call, utterance }) => {
+      if (findSpokenKey(utterance.text) === END_KEY) this.#messages.get(call.callId)?.abort();
     });
   }
 

@@ -33,7 +33,15 @@ export interface SpokenTriggersOptions {
   readonly running: () => ReadonlyMap<string, CallSession>;
   readonly triggers: Pick<
     Triggers,
-    'alert' | 'findRaised' | 'noteIntent' | 'onDtmf' | 'record' | 'triage' | 'trigger' | 'understand'
+    | 'alert'
+    | 'findRaised'
+    | 'noteIntent'
+    | 'onDtmf'
+    | 'record'
+    | 'triage'
+    | 'respellAsEmergency'
+    | 'trigger'
+    | 'understand'
   >;
   readonly cases: TriageCases;
   readonly queueQuestion: QueueQuestion;
@@ -98,7 +106,7 @@ export class SpokenTriggers {
     const { callId } = state;
     const { text } = utterance;
     const call = running().get(callId);
-    const alone = judgeHeard(utterance, utterance.priority === 'waiting', (words) => triggers.triage(words));
+    const alone = judgeHeard(utterance, utterance.priority === 'waiting', triggers);
     const judged = (call && this.#findJoined(call, utterance, alone)) ?? alone;
     const { intents, isEmergency } = judged.found;
     if (call !== undefined) for (const intent of intents) triggers.noteIntent(call, intent);

@@ -6,6 +6,7 @@ import type { LocalTime } from '#cluster/base/calendar.js';
 import { waitAtMost } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { Intent } from '#cluster/rules/triage/model/classify.js';
+import { respellAsEmergency } from '#cluster/rules/triage/model/misheard-emergency.js';
 import type { Triage, TriagePolicy } from '#cluster/rules/triage/model/triage-types.js';
 import { triageInTime, triageWithModel, type ModelAccess } from '#cluster/rules/triage/triage-client.js';
 import { staysConnected } from '../calls/model/call-draft.js';
@@ -136,6 +137,10 @@ export class Triggers {
   /** Judges a text by the rules alone. */
   triage(text: string): Triage<KeywordRule> {
     return triageInTime(this.#options.policy(), text, this.#options.log);
+  }
+
+  respellAsEmergency(text: string): string | undefined {
+    return respellAsEmergency(this.#options.policy(), text);
   }
 
   /** Returns the verdict with the model, if it arrives in time and is more urgent than that of the rules. */

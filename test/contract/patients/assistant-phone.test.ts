@@ -113,7 +113,11 @@ spec('booking by phone', { deadlineMs: 60_000 }, (it, before) => {
       assert.ok(caller.node.played.includes('assistant-readBackBook-1'), 'a new node reads everything back');
       await caller.say({ text: '科医', asKeyword: '可以' });
       await caller.listen();
-      assert.equal([his.count('book'), caller.node.played.includes('ivrUseKeys')], [0, true]);
+      const readBacks = caller.node.played.filter((name) => name === 'assistant-readBackBook-1');
+      assert.equal(
+        [his.count('book'), caller.position?.assistant?.reply?.isMissed, readBacks.length],
+        [0, true, 1],
+      );
     }
     await caller.press('2');
     await caller.listen();

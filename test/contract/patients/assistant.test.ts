@@ -582,7 +582,10 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
       if (scene.his.count('book') > 0) scene.his.mode = 'up';
       return undefined;
     };
-    assert.match(await caller.say('好的'), /没有约上[^[]*\[[^[]*10:00 陈明\] \[其他选项\] <ask>/);
+    assert.match(
+      await caller.say('好的'),
+      /没有约上[^[]*\[[^[]*10:00 陈明\] \[其他选项\] \[换科室\] \[换一天\] <ask>/,
+    );
     await caller.press(0);
     assert.match(await caller.say('好的'), '预约成功');
     await caller.say('再挂一个明天下午消化内科的号');

@@ -1,9 +1,16 @@
 /** What the assistant gives the recogniser, and what it makes of the recogniser's errors. */
 import { addDays } from '#cluster/base/calendar.js';
 import type { Heard } from '#cluster/rules/speech/model/heard.js';
+import { CONFIRMING_WORDS } from '#cluster/rules/speech/model/spoken-keys.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { BookingLine } from '#test/support/speech/booking-line.js';
+import {
+  ObedientCaller,
+  readScripts,
+  timetableOf,
+  type Script,
+} from '#test/support/speech/obedient-caller.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 
 async function say(line: BookingLine, heard: string | Heard): Promise<void> {
@@ -98,18 +105,91 @@ spec('misheard replies', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   for (const yes of ['科医', '缺人半里'])
-    it(`asks only for the key after ${yes} at a read-back, and books with it`, async (t) => {
+    it(`asks for set words or the key after ${yes} at a read-back, and then for the key alone`, async (t) => {
       const line = await reachReadBack(t);
-      await say(line, yes);
-      assert.match(
-        said(line),
-        /^(?:notUnderstood|needsClearAnswer) ivrUseKeys choiceConfirm ivrPress-2 choiceDecline ivrPress-3/,
-      );
-      await say(line, yes);
+      for (const request of ['ivrSayToConfirm', 'ivrUseKeys']) {
+        await say(line, yes);
+        assert.match(
+          said(line).replace(/^(?:notUnderstood|needsClearAnswer) /, ''),
+          new RegExp(`^${request} choiceConfirm ivrPress-2 choiceDecline ivrPress-3`),
+        );
+      }
       assert.equal([line.booked, line.caller.queued], [[], '']);
       await press(line, '2');
       assert.equal(line.booked, [`${addDays(line.today, 1)} 10:00 刘海燕`]);
     });
+
+  // Whisper wrote 好 for a real speaker's 号, and 是 for 四, which is the key for another patient.
+  for (const doubtful of ['好', '是。', '嗯，是啊', '好好', '是，谢谢', '二'])
+    it(`books nothing for ${doubtful}, and then books for the words that it asks for`, async (t) => {
+      const line = await reachReadBack(t);
+      await say(line, doubtful);
+      assert.equal(line.booked, []);
+      assert.match(said(line), /^(?:needsClearAnswer )?ivrSayToConfirm choiceConfirm ivrPress-2/);
+      await say(line, CONFIRMING_WORDS);
+      assert.equal(line.booked, [`${addDays(line.today, 1)} 10:00 刘海燕`]);
+    });
+
+  it('has a key back to the clinics and one to the days, once the caller has been missed', async (t) => {
+    const line = await reach(t, '我要挂明天眼科的号');
+    assert.not.match(said(line), 'choiceOther');
+    await say(line, '我要挂明天隐测的号');
+    for (const label of ['choiceOtherDepartment', '骨科', 'choiceOtherDay', addDays(line.today, 2)])
+      await press(line, keyOf(line, label));
+    for (const label of ['赵志刚', 'choiceConfirm']) await press(line, keyOf(line, label));
+    assert.equal(line.booked, [`${addDays(line.today, 2)} 08:30 赵志刚`]);
+  });
+
+  const SCRIPTS = readScripts('open');
+  const TIMETABLE = timetableOf(SCRIPTS);
+  /** Each is understood, and is not what the caller has said. */
+  const SLIPS = [
+    '周一下午',
+    '下周四',
+    '胸外科',
+    '挂胸外科',
+    '冯学锋医生',
+    '给我妈挂',
+    '再说一遍',
+    '还有别的吗',
+    '不对',
+    '是',
+    '在几楼',
+    '夜科',
+  ];
+
+  async function play(t: TestContext, script: Script, hear: (text: string) => string) {
+    const line = await BookingLine.dial(t, store, TIMETABLE);
+    const caller = new ObedientCaller(line, script, (text) => line.caller.say(hear(text)));
+    return { ...(await caller.book(TIMETABLE)), queued: line.caller.queued };
+  }
+
+  it('books for a caller whose clinic is always heard as another', async (t) => {
+    const { isCompleted } = await play(t, SCRIPTS[0]!, (text) => text.replace('消化内科', '胸外科'));
+    assert.is(isCompleted, true);
+  });
+
+  for (const [at, script] of SCRIPTS.entries())
+    it(`ends with the right booking or a person, however ${script.id} is misheard`, async (t) => {
+      const pick = (from: readonly string[]): string => from[Math.floor(t.rng.fraction() * from.length)]!;
+      // A recogniser repeats its errors, which is what makes a circle.
+      const own = [pick(SLIPS), pick(SLIPS)];
+      let count = 0;
+      const hear = (text: string): string => {
+        count += 1;
+        if (at % 2 === 0) return count === 1 ? text : own[count % 2]!;
+        return t.rng.fraction() < 0.3 ? text : pick(SLIPS);
+      };
+      const { isCompleted, isCircling, wrongWrites, queued } = await play(t, script, hear);
+      assert.equal([isCircling, wrongWrites, isCompleted || queued !== ''], [false, 0, true], own.join());
+    });
+
+  it('passes a caller who only ever turns the pages to a person', async (t) => {
+    const line = await reach(t, '我要挂明天眼科的号');
+    for (let turn = 0; turn < 14 && line.caller.queued === ''; turn += 1)
+      await press(line, keyOf(line, turn % 2 === 0 ? 'choiceMore' : addDays(line.today, 1)));
+    assert.is(line.caller.queued, 'appointments');
+  });
 
   it('gives the whole read-back again if the miss has interrupted it, or the caller asks', async (t) => {
     const line = await reachReadBack(t);
@@ -148,7 +228,7 @@ spec('misheard replies', { deadlineMs: 90_000 }, (it, before) => {
 
   for (const [first, yes] of [
     ['二', '按二'],
-    ['我按2', '二。'],
+    ['我按2', '二号键'],
   ] as const)
     it(`takes ${first} for the choice that was announced with that key`, async (t) => {
       const line = await reach(t, '我要挂明天眼科的号', first, yes);

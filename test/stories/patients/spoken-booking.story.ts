@@ -101,7 +101,10 @@ story(
       await untilSaid(/assistant-readBackBook.*assistant-choiceConfirm/);
       funasr.biased.set('科医', '可以');
       await say('科医');
-      assert.not.match(await untilSaid(/ivrUseKeys/), 'readBackBook');
+      assert.not.match(
+        await untilSaid(/(?:needsClearAnswer|notUnderstood).*ivrSayToConfirm/),
+        'readBackBook',
+      );
       assert.is(await countBookings(), 0);
       await press('2');
 

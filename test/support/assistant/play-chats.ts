@@ -93,7 +93,10 @@ async function play({ id, opening, goal, replies }: Chat): Promise<Score> {
   return { id, isCompleted, isSmooth, wrongWrites, transcript };
 }
 
+export function playChatFile(file: string): Promise<readonly Score[]> {
+  return Promise.all((JSON.parse(readFileSync(file, 'utf8')) as Chat[]).map(play));
+}
+
 export function playChats(half: 'open' | 'held'): Promise<readonly Score[]> {
-  const json = readFileSync(`${projectRoot}/test/support/assistant/chats-${half}.json`, 'utf8');
-  return Promise.all((JSON.parse(json) as Chat[]).map(play));
+  return playChatFile(`${projectRoot}/test/support/assistant/chats-${half}.json`);
 }

@@ -26,7 +26,14 @@ import { findKnownFacts } from './model/known-facts.js';
 import { correctChoice } from './model/misheard-choice.js';
 import { reportTurn } from './model/report-turn.js';
 import { findCurrentTask } from './model/requests.js';
-import { mayTakeBiased, settleSpokenTurn, type SpokenTurn } from './model/spoken-turn.js';
+import {
+  limitReturns,
+  mayTakeBiased,
+  settleSpokenTurn,
+  withoutDoubtfulYes,
+  type Settled,
+  type SpokenTurn,
+} from './model/spoken-turn.js';
 import { readUtterance } from './read-utterance.js';
 import type { Understander } from './understander.js';
 
@@ -126,7 +133,9 @@ export class AssistantFeature implements Feature {
     const contact = { callId, channel, deadline: new Deadline(clock, deadlineMs) };
     const world = await this.#readWorld(request, contact.deadline);
     const before = this.#findState(request) ?? openDialogue(randomUUID(), world);
-    const { state, keyLines } = await this.#answer(request, before, world, contact);
+    const answered = await this.#answer(request, before, world, contact);
+    const { state, keyLines } =
+      channel === 'phone' ? limitReturns(before, answered, request.input.isSpoken === true) : answered;
     const lastWords =
       state.question.step === 'agent' && request.input.kind === 'text' ? request.input.text : undefined;
     const queue = await this.#parts.specialties.findQueue(requestOf(state), lastWords);
@@ -154,7 +163,7 @@ export class AssistantFeature implements Feature {
     before: DialogueState,
     world: World,
     contact: Contact,
-  ): Promise<ReturnType<typeof settleSpokenTurn>> {
+  ): Promise<Settled> {
     const { kind, text = '', asExpected, isSpoken = false, isEarly = false } = request.input;
     const { understander, readings } = this.#parts;
     const run = async (from: DialogueState, words: string) => {
@@ -164,7 +173,7 @@ export class AssistantFeature implements Feature {
         world,
         contact.deadline,
       );
-      let { state, effect } = advance(from, input, world);
+      let { state, effect } = advance(from, isSpoken ? withoutDoubtfulYes(input) : input, world);
       while (effect !== undefined)
         ({ state, effect } = settle(state, await this.#effects.run(contact, effect), world));
       return { state, input };

@@ -13,6 +13,11 @@ export interface Judged {
   readonly possibleRoute?: Intent<KeywordRule> | undefined;
 }
 
+interface Rules {
+  triage(text: string): Triage<KeywordRule>;
+  respellAsEmergency(text: string): string | undefined;
+}
+
 const EMERGENCY_KEYS: readonly (string | undefined)[] = ['1', '*'];
 
 function findRoute({ intents }: Triage<KeywordRule>): Intent<KeywordRule> | undefined {
@@ -20,19 +25,21 @@ function findRoute({ intents }: Triage<KeywordRule>): Intent<KeywordRule> | unde
 }
 
 /** @param isWaiting No person is listening, so the caller has been told the keys. */
-export function judgeHeard(
-  heard: Heard,
-  isWaiting: boolean,
-  triage: (text: string) => Triage<KeywordRule>,
-): Judged {
+export function judgeHeard(heard: Heard, isWaiting: boolean, rules: Rules): Judged {
   const { text } = heard;
-  const found = triage(text);
+  const found = rules.triage(text);
   if (found.verdict !== 'routine') return { text, found };
   // One syllable is easily misheard, so a spoken emergency key is asked about too.
   if (isWaiting && EMERGENCY_KEYS.includes(findSpokenKey(text)))
     return { text, found: { ...found, verdict: 'unsure', category: 'help', phrase: 'help', words: [text] } };
-  const biased = listBiased(heard).map(triage);
-  const alarm = biased.find(({ verdict }) => verdict !== 'routine');
+  const biased = listBiased(heard).map((one) => rules.triage(one));
+  // An agent hears what the recogniser has missed.
+  const respelt = isWaiting
+    ? [text, ...listBiased(heard)].flatMap((one) => rules.respellAsEmergency(one) ?? [])
+    : [];
+  const alarm = [...biased, ...respelt.map((one) => rules.triage(one))].find(
+    ({ verdict }) => verdict !== 'routine',
+  );
   if (alarm === undefined)
     return { text, found, possibleRoute: findRoute(found) ? undefined : biased.map(findRoute).find(Boolean) };
   const { category, phrase, words, source } = alarm;

@@ -61,11 +61,14 @@ export function matchBySound(
     return heard.slice(wanted.length - 1).flatMap((_, from) => {
       const to = from + wanted.length;
       const [before, after] = [characters.slice(0, from).join(''), characters.slice(to).join('')];
-      if (!BEFORE.test(before) || !AFTER.test(after)) return [];
       const distance = heard
         .slice(from, to)
         .reduce((sum, token, at) => sum + compareSyllables(token, wanted[at]), 0);
-      const corrected = isAllowed ? before + form + after : undefined;
+      // The syllable before an ordinal is often misheard with it, as in 兄弟一个 for 就第一个.
+      const hasStray =
+        distance === 0 && form.startsWith('第') && before.length === 1 && !DECISIVE.test(before);
+      if (!(hasStray || BEFORE.test(before)) || !AFTER.test(after)) return [];
+      const corrected = isAllowed ? (BEFORE.test(before) ? before : '') + form + after : undefined;
       return distance <= wanted.length * SIMILAR_SHARE_MAX ? { distance, corrected } : [];
     });
   });

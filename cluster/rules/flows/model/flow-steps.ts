@@ -125,3 +125,11 @@ export function needsIdentity(step: FlowStep): boolean {
   if (step.kind === 'his' || (step.kind === 'http' && step.needsIdentity)) return true;
   return variablesRead(step).some(isPatientVariable);
 }
+
+/** Whether the step changes something in another system, at once or after its announcements. */
+export function leadsToWrite({ steps }: Flow, stepId: string | undefined): boolean {
+  const path = new Set(steps.filter(({ id }) => id === stepId));
+  for (const { kind, exits } of path)
+    for (const next of steps) if (kind === 'play' && next.id === exits['next']) path.add(next);
+  return [...path].some((step) => exitsOf(step) === WRITE);
+}

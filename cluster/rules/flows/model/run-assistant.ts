@@ -3,7 +3,7 @@
  * after a takeover. The business process decides what is said. Pure.
  */
 import type { SpeechSegment } from '../../speech/model/speech-segment.js';
-import { findSpokenKey } from '../../speech/model/spoken-keys.js';
+import { findSpokenKey, isOneSyllable } from '../../speech/model/spoken-keys.js';
 import type { StepOf } from './flow-types.js';
 import type {
   AssistantPosition,
@@ -71,10 +71,20 @@ function askQuestion(
   };
 }
 
-function playReply(step: Step, before: AssistantPosition, reply: SpokenReply): AssistantMove {
+/** @param wasMissed The previous reply has asked for a key too. */
+function playReply(
+  step: Step,
+  before: AssistantPosition,
+  reply: SpokenReply,
+  wasMissed = true,
+): AssistantMove {
   const { speech, next } = reply;
   const position = { ...before, reply };
-  if (reply.isMissed) return askQuestion(step, position, [...speech, prompt('ivrUseKeys')]);
+  if (reply.isMissed) {
+    // A yes has many wordings, so the caller gets one more try with words that the recogniser hears well.
+    const maySay = next.kind === 'confirm' && !wasMissed;
+    return askQuestion(step, position, [...speech, prompt(maySay ? 'ivrSayToConfirm' : 'ivrUseKeys')]);
+  }
   switch (next.kind) {
     case 'ask':
       if (!reply.hasOutcome) return askQuestion(step, position, speech);
@@ -143,15 +153,22 @@ function onResumed(step: Step, position: AssistantPosition): AssistantMove {
   return playReply(step, position, reply);
 }
 
+/** Asks once more after a key that selects nothing. The business process counts the next one as a failure. */
+function refuseKey(step: Step, position: AssistantPosition, reason: string): AssistantMove {
+  if (position.hasWrongKey === true || position.reply?.choices.length === 0)
+    return sendTurn(position, { kind: 'silence' });
+  return askQuestion(step, { ...position, hasWrongKey: true }, [prompt(reason)]);
+}
+
 function onChoiceKey(step: Step, position: AssistantPosition, key: string): AssistantMove | undefined {
-  const { reply, hasWrongKey } = position;
+  const { reply } = position;
   const index = CHOICE_KEYS.indexOf(key);
   // Callers often add # to an entry that was already complete.
   if (index < 0 || reply === undefined) return undefined;
   const choice = reply.choices[index]?.id;
-  if (choice !== undefined) return sendTurn(position, { kind: 'choice', choice });
-  if (hasWrongKey === true || reply.choices.length === 0) return sendTurn(position, { kind: 'silence' });
-  return askQuestion(step, { ...position, hasWrongKey: true }, [prompt('ivrInvalid')]);
+  return choice === undefined
+    ? refuseKey(step, position, 'ivrInvalid')
+    : sendTurn(position, { kind: 'choice', choice });
 }
 
 /**
@@ -169,7 +186,7 @@ export function nextAssistantMove(
       return onResumed(step, position);
     case 'reply':
       if (mayRetry === true && event.reply.next.kind === 'leave') return retryAfterTakeover(position);
-      return playReply(step, { turns: turns + 1, phase, isByVoice }, event.reply);
+      return playReply(step, { turns: turns + 1, phase, isByVoice }, event.reply, reply?.isMissed === true);
     case 'answered':
       if (mayRetry === true) return retryAfterTakeover(position);
       return event.exit === 'unavailable' ? onFailure(step, position) : { kind: 'exit', exit: event.exit };
@@ -177,6 +194,8 @@ export function nextAssistantMove(
       const isEarly = event.isEarly || phase === 'readingBack';
       const key = findSpokenKey(event.text);
       if (key === undefined) return sendTurn(position, { ...event, kind: 'text', isEarly });
+      const confirms = !isEarly && reply?.next.kind === 'confirm' && key === CHOICE_KEYS[0];
+      if (confirms && isOneSyllable(event.text)) return refuseKey(step, position, 'ivrSayToConfirm');
       // The listener has finished, so a key that selects nothing needs the question again.
       const move = isEarly ? undefined : onChoiceKey(step, position, key);
       return move ?? sendTurn(position, { kind: isEarly ? 'resume' : 'silence' });
@@ -186,6 +205,8 @@ export function nextAssistantMove(
       return phase === 'asking' ? onChoiceKey(step, position, event.key) : undefined;
     case 'finished':
       if (phase === 'waiting' && pending !== undefined) return sendTurn(position, pending);
+      if (phase === 'readingBack' && isByVoice)
+        return askQuestion(step, position, [prompt('ivrSayToConfirm')]);
       if (phase === 'readingBack' || phase === 'telling') return askQuestion(step, position, []);
       if (phase === 'asking') return sendTurn(position, { kind: 'silence' });
       return reply?.next.kind === 'leave' ? reply.next : { kind: 'exit', exit: 'done' };

@@ -14,13 +14,14 @@ import { CODE_DIGITS } from '../../sms/model/sms-text.js';
 import { URGENCY_KEYS } from '../../triage/model/urgency-answer.js';
 import type { SpeechSegment } from '../../speech/model/speech-segment.js';
 import { wordsOf, type Words } from '../../speech/model/heard.js';
-import { findSpokenDigits, findSpokenKey } from '../../speech/model/spoken-keys.js';
+import { findSpokenDigits, findSpokenKey, isOneSyllable } from '../../speech/model/spoken-keys.js';
 import {
   exitsOf,
   findListeningAssistant,
   INTENT_EXIT,
   isOpenQuestion,
   isPatientVariable,
+  leadsToWrite,
   needsIdentity,
   RESERVED_KEYS,
   sayOf,
@@ -305,33 +306,51 @@ class Run {
     if (verification === undefined && !isEntry(step)) {
       const isOffered =
         step.kind === 'menu' && key !== undefined && (step.keys.includes(key) || key === RESERVED_KEYS.agent);
-      return isOffered && this.#findAssistant(step) === undefined ? this.#onKey(step, key) : undefined;
+      if (!isOffered || this.#findAssistant(step) !== undefined) return undefined;
+      const isDoubtful = isOneSyllable(text) && leadsToWrite(this.#flow, step.exits[key]);
+      return isDoubtful ? this.#retry(step, 'ivrNotCaught') : this.#onKey(step, key);
     }
     if (verification === 'failed' || entry.isComplete === true || entry.digits !== '') return undefined;
     const isCode = verification === 'asking' || !isEntry(step);
-    if (key === END_KEY && !isCode && entry.dictated === undefined) return this.#onEntryKey(step, key);
+    if (key === END_KEY && !isCode && (entry.dictated === undefined || step.kind === 'collect'))
+      return this.#onEntryKey(step, key);
     const isDate =
       !isCode && step.kind === 'identify' && entry.number !== undefined && step.proof === 'birthDate';
     const dictated = (entry.dictated ?? '') + text;
     const digits = findSpokenDigits(dictated, isDate ? year : undefined);
-    // Nothing reads an extension or a collected number back, and only an identity check notices a misheard one.
+    // Nothing would notice a misheard extension. After a read-back, digits may be its echo.
     if (
       digits === undefined ||
       dictated.length > DICTATED_CHARACTERS_MAX ||
-      (!isCode && step.kind !== 'identify')
+      (!isCode && step.kind === 'extension') ||
+      entry.readBack !== undefined
     )
       return undefined;
+    if (!isCode && step.kind === 'collect' && digits.length > step.digitsMax)
+      return this.#retry(step, 'ivrNotCaught');
     const wanted = isCode
       ? CODE_DIGITS.short
       : entry.number === undefined
         ? MOBILE_DIGITS
         : this.#lengthOf(step).max;
-    if (digits.length < wanted) {
+    if (digits.length < wanted || (!isCode && step.kind === 'collect')) {
       this.#change({ entry: { ...entry, dictated } });
       return { kind: 'say', speech: [], waitMs: DICTATION_PAUSE_MS };
     }
     const whole = { ...entry, digits, dictated: undefined };
     return isCode ? this.#onCodeEntered(step, whole) : this.#onEntered(step, whole);
+  }
+
+  /** An identity check notices a misheard digit, but nothing would in a collected number. */
+  #readBack(step: StepOf<'collect'>, dictated: string): FlowAction {
+    const digits = findSpokenDigits(dictated) ?? '';
+    this.#change({ entry: { digits: '', readBack: digits } });
+    const speech = [
+      ...prompts('ivrYouSaid'),
+      toSegment('digits', digits),
+      ...prompts('ivrIfRightHash', 'ivrEmergencyStar'),
+    ];
+    return this.#say(step, speech, step.timeoutMs);
   }
 
   #visit(step: FlowStep): void {
@@ -493,7 +512,7 @@ class Run {
   #retry(step: EntryStep | StepOf<'menu'>, prompt: string, entry?: FlowEntry): FlowAction {
     const failures = this.#state.failures + 1;
     if (failures >= step.attempts) return this.#take(step, step.kind === 'identify' ? 'failed' : 'noInput');
-    this.#change({ failures, entry });
+    this.#change({ failures, entry: step.kind === 'collect' ? undefined : entry });
     return this.#ask(step, prompt);
   }
 
@@ -531,6 +550,10 @@ class Run {
     if (key === RESERVED_KEYS.emergencyInEntry) return leave({ kind: 'emergency', key });
     const { entry = { digits: '' } } = this.#state;
     if (entry.isComplete === true) return undefined;
+    if (key === END_KEY && step.kind === 'collect' && entry.digits === '') {
+      if (entry.readBack !== undefined) return this.#onEntered(step, { digits: entry.readBack });
+      if (entry.dictated !== undefined) return this.#readBack(step, entry.dictated);
+    }
     if (key === END_KEY) {
       const isStray = entry.digits === '' && (step.kind !== 'identify' || entry.number !== undefined);
       return isStray ? undefined : this.#onEntered(step, entry);
@@ -588,7 +611,9 @@ class Run {
     if (!isEntry(step)) return undefined;
     const { entry } = this.#state;
     if (entry?.dictated !== undefined && entry.digits === '')
-      return this.#retry(step, 'ivrNotCaught', { ...entry, dictated: undefined });
+      return step.kind === 'collect'
+        ? this.#readBack(step, entry.dictated)
+        : this.#retry(step, 'ivrNotCaught', { ...entry, dictated: undefined });
     return entry === undefined || entry.digits === ''
       ? this.#retry(step, 'ivrNoInput', entry)
       : this.#onEntered(step, entry);

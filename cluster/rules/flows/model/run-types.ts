@@ -70,7 +70,7 @@ export interface AssistantPosition {
   readonly pending?: TurnInput;
   /** The pending turn is the first after a takeover, and has not failed yet. */
   readonly mayRetry?: boolean;
-  /** The caller has answered this question with a key that it does not offer. */
+  /** The caller has answered this question with a key that it does not offer, or with a bare numeral for a write. */
   readonly hasWrongKey?: true;
 }
 
@@ -78,6 +78,8 @@ export interface FlowEntry {
   readonly digits: string;
   /** The beginning of a dictated number or date. */
   readonly dictated?: string | undefined;
+  /** The dictated digits of a collect step, once they have been read back. */
+  readonly readBack?: string;
   /** In an identity check, the phone number, once it is complete. */
   readonly number?: string;
   /** The identity check has been requested. */

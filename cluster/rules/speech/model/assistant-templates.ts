@@ -219,6 +219,8 @@ export const TEMPLATES = {
   choiceWithFee: { zh: '{item} 挂号费{yuan}元', en: '{item}, fee {yuan} yuan' },
   choiceEarliest: { zh: '最早的号', en: 'The earliest' },
   choiceMore: { zh: '其他选项', en: 'Other options' },
+  choiceOtherDay: { zh: '换一天', en: 'Another day' },
+  choiceOtherDepartment: { zh: '换科室', en: 'Another department' },
   choiceConfirm: { zh: '确认办理', en: 'Go ahead' },
   choiceSamePatient: { zh: '是的', en: 'Yes' },
   choiceOtherPatient: { zh: '为其他人办理', en: 'For another person' },

@@ -5,6 +5,7 @@
 
 import { assistantPrompts } from './assistant-prompts.js';
 import { HOSPITAL_FLOW_PROMPTS } from './hospital-flow-prompts.js';
+import { CONFIRMING_WORDS } from './spoken-keys.js';
 import { chineseCount, chineseNumber, SPOKEN_MINUTES, SPOKEN_POSITIONS } from './spoken-numbers.js';
 
 export interface PromptText {
@@ -81,6 +82,15 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
     en: 'Sorry, we did not understand. Please say that again.',
   },
   ivrUseKeys: { zh: '请按键选择。', en: 'Please use the keys.' },
+  ivrSayToConfirm: {
+    zh: `确认请说${CONFIRMING_WORDS}，也可以按键选择。`,
+    en: 'To confirm, say in Chinese that this is correct, or use the keys.',
+  },
+  ivrYouSaid: { zh: '您说的是，', en: 'You said' },
+  ivrIfRightHash: {
+    zh: '正确请按井号键。如果不对，请用按键重新输入。',
+    en: 'If that is right, press hash. Otherwise, enter it with the keys.',
+  },
   ivrNotCaught: {
     zh: '抱歉，没有听清，请用按键输入。',
     en: 'Sorry, we did not catch that. Please use the keys.',

@@ -88,6 +88,11 @@ function toPhraseToken(token: Token, readings: Readings): PhraseToken {
   };
 }
 
+/** Returns the sounds that a character of a phrase may be spoken with. */
+export function listSounds(token: Token, readings: Readings): readonly string[] {
+  return toPhraseToken(token, readings).sounds;
+}
+
 /** Returns how many tokens at this position a phrase may skip; 0 if none. */
 function skippableAt(tokens: readonly Token[], at: number, phrase: readonly PhraseToken[]): number {
   const [first] = phrase;

@@ -192,6 +192,9 @@ export interface DialogueState {
   readonly failures: number;
   /** The spoken replies in a row that have led nowhere. They do not count as `failures`. */
   readonly misses?: number;
+  /** On the phone: the steps that have been asked since the last write, and how often one of them has come again. */
+  readonly asked?: readonly Step[];
+  readonly returns?: number;
   readonly inputs: number;
   readonly hisRequests: number;
   /** The writes that have or may have taken effect. */

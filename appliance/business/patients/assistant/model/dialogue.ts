@@ -3,16 +3,17 @@
  * missing, reads a change back, and hands over after two failures (docs/adr/0111-one-dialogue-for-phone-and-chat.md). Pure.
  */
 import type { AssistantChoice } from '#cluster/contracts/assistant.js';
-import { STANDING_CHOICES } from '#cluster/rules/speech/model/assistant-templates.js';
+import { STANDING_CHOICES, type Template } from '#cluster/rules/speech/model/assistant-templates.js';
 import type { Understanding, UnderstandingContext } from '#cluster/rules/assistant/model/understanding.js';
 import type { SpeechLanguage } from '#cluster/rules/speech/model/speech-segment.js';
 import { AWAITS_CODE } from './answers.js';
 import type { DialogueState, Input, Reading, Result, Transition, World } from './dialogue-types.js';
 import { labelOf, line, writeLine } from './lines.js';
 import { take, turnPage } from './options.js';
-import { proceed, start } from './proceed.js';
+import { askDepartment, askWhatToChange, proceed, start } from './proceed.js';
 import {
   askAgain,
+  asKeyMenu,
   askRequest,
   fail,
   handOver,
@@ -23,11 +24,15 @@ import {
 } from './questions.js';
 import { reply, replyAfterAside } from './repairs.js';
 import { continueWith } from './results.js';
-import { hasValues, isDescribed, isIn } from './wishes.js';
+import { hasValues, isDescribed, isIn, withoutOffer } from './wishes.js';
 
 /** Ends a dialogue that goes round in circles without ever failing twice in a row. */
 const INPUTS_MAX = 60;
 const MORE = 'more';
+/** The keys 2 to 9. */
+const CHOICES_MAX = 8;
+/** Choices that lead away from the question instead of answering it. */
+const WAYS_OUT: readonly Template[] = ['choiceMore', 'choiceOtherDay', 'choiceOtherDepartment'];
 
 export function openDialogue(id: string, world: World): DialogueState {
   const state: DialogueState = {
@@ -45,7 +50,26 @@ export function openDialogue(id: string, world: World): DialogueState {
   return askRequest(state, world, 'request').state;
 }
 
-export function choicesOf({ question, task }: DialogueState, world: World): readonly AssistantChoice[] {
+/** The clinic or the day may have been misheard. These lengthen the question, so a caller gets them only once one has come again. */
+function listWaysBack({ question: { step }, task, returns = 0 }: DialogueState): readonly Template[] {
+  if (returns === 0) return [];
+  const isAfterClinic = task?.intent === 'book' && (step === 'doctor' || step === 'day' || step === 'slot');
+  return [
+    ...(isAfterClinic ? (['choiceOtherDepartment'] as const) : []),
+    ...(step === 'slot' ? (['choiceOtherDay'] as const) : []),
+  ];
+}
+
+function goBack(state: DialogueState, way: Template, world: World): Transition {
+  const task = withoutOffer(state.task ?? { intent: 'book' });
+  if (way === 'choiceOtherDay')
+    return askWhatToChange({ ...state, task: { ...task, when: undefined, orWhen: undefined } }, world);
+  const open = { ...state, task: { ...task, places: undefined, doctors: undefined } };
+  return asKeyMenu(askDepartment(open, { ...world, isKeysOnly: true }));
+}
+
+export function choicesOf(state: DialogueState, world: World): readonly AssistantChoice[] {
+  const { question, task } = state;
   const { number, options, offset } = question;
   const size = pageSizeOf(world, question);
   const idOf = (name: number | string): string => `${String(number)}.${String(name)}`;
@@ -53,9 +77,10 @@ export function choicesOf({ question, task }: DialogueState, world: World): read
     .slice(offset, offset + size)
     .map((option, index) => ({ id: idOf(offset + index), label: labelOf(option, task, options) }));
   // After the last slots come the other days.
-  return options.length > size || question.step === 'slot'
-    ? [...page, { id: idOf(MORE), label: line('choiceMore') }]
-    : page;
+  const hasMore = options.length > size || question.step === 'slot';
+  const more = hasMore ? [{ id: idOf(MORE), label: line('choiceMore') }] : [];
+  const back = listWaysBack(state).map((way) => ({ id: idOf(way), label: line(way) }));
+  return [...page, ...more, ...back].slice(0, CHOICES_MAX);
 }
 
 /** Returns the labels on offer, in order. A reply with the text of one selects it. */
@@ -66,7 +91,7 @@ export function listExpectedReplies(
 ): readonly string[] {
   // "The last one" does not mean "Other options".
   return choicesOf(state, world).flatMap(({ label }) =>
-    label.template === 'choiceMore' ? [] : writeLine(label, language),
+    WAYS_OUT.includes(label.template) ? [] : writeLine(label, language),
   );
 }
 
@@ -124,6 +149,8 @@ function choose(state: DialogueState, id: string, world: World): Transition {
   // The button belongs to an earlier question, or has been pressed twice.
   if (number !== String(state.question.number)) return askAgain(state);
   if (name === MORE) return turnPage(state, world);
+  const way = listWaysBack(state).find((one) => one === name);
+  if (way !== undefined) return goBack(state, way, world);
   const option = state.question.options[Number(name)];
   return option === undefined ? fail(state, 'notUnderstood') : take(state, option, world);
 }

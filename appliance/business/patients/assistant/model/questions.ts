@@ -104,6 +104,10 @@ export function ask(
   return askAgain({ ...state, question });
 }
 
+export function asKeyMenu({ state }: Transition): Transition {
+  return { state: { ...state, question: { ...state.question, isKeyMenu: true } } };
+}
+
 /** Every question is put through here, so that none returns to a patient's records while the patient is in doubt. */
 export function askAgain(state: DialogueState): Transition {
   const { task, question } = state;

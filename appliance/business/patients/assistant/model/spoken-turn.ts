@@ -4,13 +4,16 @@
  */
 import type { Line, Template } from '#cluster/rules/speech/model/assistant-templates.js';
 import type { Understanding } from '#cluster/rules/assistant/model/understanding.js';
-import type { DialogueState, Question, World } from './dialogue-types.js';
+import { isOneSyllable } from '#cluster/rules/speech/model/spoken-keys.js';
+import type { DialogueState, Input, Question, World } from './dialogue-types.js';
 import { line } from './lines.js';
 import { askDepartment } from './proceed.js';
-import { askRequest, handOver } from './questions.js';
+import { asKeyMenu, askRequest, handOver } from './questions.js';
 
 /** Not every phone can send keys, so the third miss in a row leads to an agent. */
 const MISSES_MAX = 3;
+/** How often a caller may come back to a question before the keys are asked for, and before an agent takes over. */
+const RETURNS_MAX = { byVoice: 3, all: 10 };
 /** These only say that the reply was of no use. A misheard yes can pass for a remark, which is `noted`. */
 const APOLOGIES: readonly Template[] = ['notUnderstood', 'needsClearAnswer', 'chooseOne', 'noted'];
 
@@ -20,6 +23,19 @@ export interface SpokenTurn {
   readonly after: DialogueState;
   readonly understanding: Pick<Understanding, 'answer' | 'agrees' | 'control'>;
   readonly isEarly: boolean;
+}
+
+export interface Settled {
+  readonly state: DialogueState;
+  /** After a miss: the lines with which the channel asks for a key. */
+  readonly keyLines?: readonly Line[];
+}
+
+/** One recognised syllable confirms no write. An early yes confirms none anyway, and is no miss. */
+export function withoutDoubtfulYes(input: Input): Input {
+  return input.kind === 'utterance' && !input.isEarly && isOneSyllable(input.text)
+    ? { ...input, isClearYes: false }
+    : input;
 }
 
 /** Returns what was said before the question. The channel names the emergency key after it, which replaces `ifUrgent`. */
@@ -65,15 +81,10 @@ function askForKey({ before, after }: SpokenTurn, world: World): DialogueState {
   const isOpening = step === 'request' || (step === 'article' && open.unanswered === 'request');
   const lacksClinics = step === 'department' && options.length <= 1 && world.clinics.length > 0;
   if (!isOpening && !lacksClinics) return open;
-  const { state } = isOpening ? askRequest(open, byKeys, 'request') : askDepartment(open, byKeys);
-  return { ...state, question: { ...state.question, isKeyMenu: true } };
+  return asKeyMenu(isOpening ? askRequest(open, byKeys, 'request') : askDepartment(open, byKeys)).state;
 }
 
-/** @returns The state, and after a miss the lines with which the channel asks for a key. */
-export function settleSpokenTurn(
-  turn: SpokenTurn,
-  world: World,
-): { readonly state: DialogueState; readonly keyLines?: readonly Line[] } {
+export function settleSpokenTurn(turn: SpokenTurn, world: World): Settled {
   const { before, after, isEarly } = turn;
   if (!isMiss(turn)) return { state: { ...after, misses: 0 } };
   const misses = (before.misses ?? 0) + 1;
@@ -88,4 +99,26 @@ export function settleSpokenTurn(
     return asked.question.options.length > 0 ? { state, keyLines: state.said } : { state };
   // A key must not confirm a read-back that the caller has not heard to its end.
   return isEarly || number !== before.question.number ? { state } : { state, keyLines: told };
+}
+
+/**
+ * Ends every circle of a call. A misheard reply may well be understood, and so lead from question to question without a miss.
+ * There are few steps, so every circle comes back to one. Only the key for a further page is no return, and only a write starts afresh.
+ */
+export function limitReturns(before: DialogueState, settled: Settled, isSpoken: boolean): Settled {
+  const { state: after, keyLines } = settled;
+  const { step, number, offset, options } = after.question;
+  if (after === before || hasEnded(after)) return settled;
+  if (after.changes.length > before.changes.length) return { state: { ...after, asked: [], returns: 0 } };
+  const asked = [...new Set([...(before.asked ?? []), before.question.step])];
+  const isNextPage = !isSpoken && number === before.question.number && offset > before.question.offset;
+  if (isNextPage || !asked.includes(step)) return { ...settled, state: { ...after, asked } };
+  const state = { ...after, asked, returns: (before.returns ?? 0) + 1 };
+  if (state.returns > RETURNS_MAX.all) return handOver({ ...state, said: listRemarks(state) });
+  // A read-back and the outcome of a write must be heard to their end.
+  const mayAskForKey =
+    options.length > 1 && ![step, before.question.step].includes('confirm') && !after.isServed;
+  return isSpoken && mayAskForKey && state.returns > RETURNS_MAX.byVoice
+    ? { state, keyLines: keyLines ?? state.said }
+    : { ...settled, state };
 }

@@ -9,7 +9,7 @@ import { anywhere, english, everywhere, findSpans, type Span } from './markers.j
 import { ERRAND_WORDS } from './purpose.js';
 import { anyOf, HURRY, SUDDENLY } from './vocabulary.js';
 
-const OTHER_ZH = anyOf(
+export const OTHER_ZH = anyOf(
   '(?<!其)[他她]|[佢爸妈爹娘爷婆娃伢崽叔姨舅姑婶伯哥姐弟妹姥]|奶奶|太公|阿[公嬷]|老[人伴公头汉太爷]|孩子?|宝宝|[儿孙妻]子|[闺孙]女|女儿|媳妇',
   '丈夫|先生|太太|爱人|对象|[父母]亲|岳[父母]|[外公]公|家[里属]?人|[病患伤][人者]|[产孕]妇|同[事学]|[工室朋]友|邻居|学生|[乘顾游]客|客人',
 );

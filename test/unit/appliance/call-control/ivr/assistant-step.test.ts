@@ -1,6 +1,7 @@
 /** The telephone side of the assistant, against scripted replies. test/contract/patients/assistant-phone.test.ts has the real dialogue. */
 import type { AssistantNext, AssistantReply } from '#cluster/contracts/assistant.js';
 import type { Template } from '#cluster/rules/speech/model/assistant-templates.js';
+import { CONFIRMING_WORDS } from '#cluster/rules/speech/model/spoken-keys.js';
 import { IvrCaller } from '#test/support/fakes/ivr-caller.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -274,6 +275,30 @@ spec('the assistant step', (it) => {
     await caller.say('按二');
     await caller.listen();
     assert.equal(inputs, [REQUEST]);
+  });
+
+  it('takes the confirming words from a prompt caller, but not from the echo of their prompt', async () => {
+    for (const [lastsMs, taken] of [
+      [1500, [CONFIRMING_WORDS]],
+      [3500, []],
+    ] as const) {
+      const { caller, inputs, played } = await ask(READ_BACK, SLOTS);
+      for (let tick = 0; tick < 40 && !played.includes('ivrSayToConfirm'); tick += 1) await caller.wait(250);
+      const finish = caller.startSpeaking();
+      await caller.wait(lastsMs);
+      finish(CONFIRMING_WORDS);
+      await caller.listen();
+      assert.equal(inputs, [REQUEST, ...taken]);
+    }
+  });
+
+  it('takes a second bare numeral at a read-back for silence', async () => {
+    const { caller, inputs } = await ask(READ_BACK, SLOTS);
+    for (const text of ['二', '2']) {
+      await caller.listen();
+      await caller.say(text);
+    }
+    assert.equal(inputs, [REQUEST, 'silence keys']);
   });
 
   it('checks the identity and the SMS code by keys, and saves no digit', async () => {

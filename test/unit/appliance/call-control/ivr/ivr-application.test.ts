@@ -1,6 +1,7 @@
 /** IVR flows in the composed call control, on virtual time. */
 import { localTimeOf } from '#appliance/call-control/routing/local-time.js';
 import { describeForRecorder } from '#appliance/call-control/recording/model/recording-state.js';
+import type { CallEventEmitter } from '#appliance/call-control/calls/call-events.js';
 import type { CallState } from '#appliance/call-control/calls/model/call-types.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import type { SelfServiceContract } from '#cluster/contracts/business.js';
@@ -420,8 +421,18 @@ spec('voicemail', (it) => {
     assert.equal(queued(), ['reception']);
   });
 
-  it('ends at # and at the time limit', async () => {
-    for (const end of [(site: Node) => site.press('#'), (site: Node) => site.wait(60_000)]) {
+  it('ends at #, pressed or spoken, and at the time limit', async () => {
+    const sayKey = ({ node, call, wait }: Node): Promise<void> => {
+      const { callId, caller } = call();
+      const start = { id: '1', callId, legId: caller.legId, speaker: 'caller', priority: 'waiting' } as const;
+      const events: CallEventEmitter = node.control.events;
+      events.emit('utterance', {
+        call: call(),
+        utterance: { ...start, startWallMs: 0, endWallMs: 0, text: '井号键' },
+      });
+      return wait();
+    };
+    for (const end of [(site: Node) => site.press('#'), sayKey, (site: Node) => site.wait(60_000)]) {
       const site = await leaveMessage();
       await end(site);
       await site.wait(2 * PROMPT_MS);

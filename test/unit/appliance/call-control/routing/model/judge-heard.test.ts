@@ -1,17 +1,12 @@
 import { judgeHeard } from '#appliance/call-control/routing/model/judge-heard.js';
 import type { Heard } from '#cluster/rules/speech/model/heard.js';
-import { triage } from '#cluster/rules/triage/model/triage.js';
-import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
-import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { cases } from '#test/support/cases.js';
-import { readings } from '#test/support/readings.js';
-
-const POLICY = { rules: parseRouting(exampleRouting).keywords, readings };
+import { EXAMPLE_RULES } from '#test/support/speech/example-rules.js';
 
 cases<Heard & { readonly isWaiting?: boolean }>(
   'what speech may cause',
   ({ isWaiting = true, ...heard }) => {
-    const { text, found, possibleRoute } = judgeHeard(heard, isWaiting, (words) => triage(POLICY, words));
+    const { text, found, possibleRoute } = judgeHeard(heard, isWaiting, EXAMPLE_RULES);
     const facts = [text, found.verdict, found.isEmergency && 'acts', found.category, ...found.words];
     return [...facts, possibleRoute && `offers ${possibleRoute.phrase}`].filter(Boolean).join(' ');
   },
@@ -28,6 +23,18 @@ cases<Heard & { readonly isWaiting?: boolean }>(
       { text: '商行', asKeyword: '上海', asExpected: '昏迷' },
       '商行 unsure unconscious 昏迷',
     ],
+    [
+      'words that sound like an emergency are asked about',
+      { text: '孩子在充处' },
+      '孩子在充处 unsure seizure 抽搐',
+    ],
+    [
+      'also in a biased reading',
+      { text: '我大回来了', asKeyword: '我大婚迷了' },
+      '我大回来了 unsure unconscious 昏迷',
+    ],
+    ['but not in a conversation', { text: '孩子在充处', isWaiting: false }, '孩子在充处 routine'],
+    ['nor if they are denied', { text: '孩子没有充处' }, '孩子没有充处 routine'],
     ['a bias hides no denial', { text: '口腔科', asKeyword: '没有抽搐' }, '口腔科 routine'],
     ['the spoken emergency key is asked about', { text: '按一' }, '按一 unsure help 按一'],
     ['so is the star', { text: '星号键' }, '星号键 unsure help 星号键'],

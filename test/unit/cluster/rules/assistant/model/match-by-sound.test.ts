@@ -13,6 +13,7 @@ spec('matching a reply by sound', (it) => {
     const replies = {
       地耳歌: '第二个',
       '我要吧点办的。': '我要八点半的',
+      兄弟一个吧: '第一个吧',
       时间: undefined,
       下午亮点: '下午两点',
       走散: '周三',
@@ -27,6 +28,8 @@ spec('matching a reply by sound', (it) => {
     for (const heard of [
       '不要地耳歌',
       '地耳歌不行',
+      '别弟一个',
+      '那些兄弟一个',
       '正空位吗',
       '四点',
       '第七个',

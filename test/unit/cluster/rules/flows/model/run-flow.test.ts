@@ -16,6 +16,7 @@ import { assert, spec } from '#test/support/spec.js';
 
 const CALLER = '+8613800138000';
 const SILENCE = { kind: 'finished' } as const;
+const said = (text: string): FlowEvent => ({ kind: 'replied', answer: undefined, text, year: 2027 });
 const answer = (exit: string, variables = {}): FlowEvent => ({ kind: 'answered', exit, variables });
 
 /** Applies events, given as such or as strings of keys. @returns The last state, with the action that is running. */
@@ -65,6 +66,32 @@ spec('the flow interpreter', (it) => {
       assert.match(outcome(FULL, [...before, '1']), / emergency$/);
       assert.match(outcome(FULL, [...before, '0']), / agent$/);
     }
+  });
+
+  it('takes a bare spoken numeral in a menu, unless it would write', () => {
+    const found = [...VERIFIED, answer('found', APPOINTMENT), SILENCE];
+    assert.match(outcome(FULL, [SILENCE, said('二')]), /^identity /);
+    assert.match(outcome(FULL, [...found, said('三')]), / ivrNotCaught$/);
+    assert.match(outcome(FULL, [...found, said('按三')]), / request$/);
+  });
+
+  it('collects dictated digits only after the caller has heard and confirmed them', () => {
+    const steps = [collect('code', 'agent'), AGENT];
+    const collected = (...inputs: readonly (string | FlowEvent)[]) =>
+      run(steps, inputs).state.variables['code'];
+    const dictated = [said('四'), said('七')];
+    assert.match(JSON.stringify(run(steps, [...dictated, SILENCE]).action), '"digits":"47"');
+    assert.equal(
+      [
+        collected(...dictated, SILENCE, '#'),
+        collected(...dictated, said('井号键'), said('四七'), said('井号键')),
+        collected(...dictated, SILENCE, '41#'),
+        collected(...dictated, '#'),
+        collected(...dictated, SILENCE, SILENCE, '#'),
+      ],
+      ['47', '47', '41', undefined, undefined],
+    );
+    assert.is(outcome(steps, [said('一二三四五六七八九'.repeat(3))]), 'code ivrNotCaught');
   });
 
   it('treats 1 and 0 as data and * as the emergency key during digit entry', () => {

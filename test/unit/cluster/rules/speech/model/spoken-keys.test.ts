@@ -1,4 +1,4 @@
-import { findSpokenDigits, findSpokenKey } from '#cluster/rules/speech/model/spoken-keys.js';
+import { findSpokenDigits, findSpokenKey, isOneSyllable } from '#cluster/rules/speech/model/spoken-keys.js';
 import { cases } from '#test/support/cases.js';
 
 const rowsOf = (table: Readonly<Record<string, string | undefined>>) =>
@@ -27,6 +27,26 @@ cases<string>('a spoken key', findSpokenKey, [
     而: undefined,
   }),
   ...rowsOf({ 不按二: undefined, 按二吗: undefined, '按二？': undefined, 二不对: undefined }),
+]);
+
+cases<string>('a reply that rests on one syllable', isOneSyllable, [
+  ...[
+    '好',
+    '是。',
+    '２',
+    '嗯，对呀',
+    '好好好',
+    '好，是',
+    '那就行吧',
+    '都行',
+    '是，谢谢你',
+    '对麻烦了',
+    '嗯嗯',
+    'Yeah',
+  ].map((text) => [`"${text}" does`, text, true] as const),
+  ...['是的', '按2', '嗯可以', '对，没错', '就这个', '好，我自己去', 'go ahead'].map(
+    (text) => [`"${text}" does not`, text, false] as const,
+  ),
 ]);
 
 cases<string>('a dictated date of birth', (text) => findSpokenDigits(text, 2027), [

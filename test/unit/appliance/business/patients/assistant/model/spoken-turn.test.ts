@@ -1,13 +1,16 @@
 import type {
   DialogueState,
   Step,
+  Utterance,
   World,
 } from '#appliance/business/patients/assistant/model/dialogue-types.js';
 import { choicesOf, openDialogue } from '#appliance/business/patients/assistant/model/dialogue.js';
 import { line } from '#appliance/business/patients/assistant/model/lines.js';
 import {
+  limitReturns,
   mayTakeBiased,
   settleSpokenTurn,
+  withoutDoubtfulYes,
   type SpokenTurn,
 } from '#appliance/business/patients/assistant/model/spoken-turn.js';
 import type { Template } from '#cluster/rules/speech/model/assistant-templates.js';
@@ -183,3 +186,72 @@ cases<Given>('the reading that favours the expected replies', (given) => mayTake
   ['leads to no goodbye', { from: 'anythingElse', to: 'end' }, false],
   ['gives way to the plain text after a miss', { from: 'slot', repeats: 1 }, false],
 ]);
+
+cases<Partial<Utterance>>(
+  'a recognised yes',
+  (given) => {
+    const input = {
+      kind: 'utterance',
+      text: '是的',
+      isClearYes: true,
+      isEarly: false,
+      ...given,
+    } as Utterance;
+    return (withoutDoubtfulYes(input) as Utterance).isClearYes;
+  },
+  [
+    ['confirms with two syllables', {}, true],
+    ['but not with one', { text: '是' }, false],
+    ['an early one only gets the read-back again, so it stays', { text: '是', isEarly: true }, true],
+  ],
+);
+
+const AGAIN = { from: 'day', to: 'slot', before: { asked: ['slot'], returns: 3 } } as const;
+
+cases<Given & { readonly isSpoken?: boolean; readonly offset?: number }>(
+  'a turn of a call',
+  ({ isSpoken = true, offset = 0, ...given }) => {
+    const { before, after } = turnOf(given);
+    const settled = { state: { ...after, question: { ...after.question, offset } } };
+    const { state, keyLines } = limitReturns(before, settled, isSpoken);
+    const lines = state.said.map(({ template }) => template);
+    return [...lines, keyLines && 'keys', state.asked?.join(), state.returns].filter(Boolean).join(' ');
+  },
+  [
+    ['a new step is no return', { from: 'day', to: 'slot' }, 'askSlot day'],
+    ['the same question is one', { from: 'slot' }, 'askSlot slot 1'],
+    ['so is its next page', { from: 'slot', offset: 3 }, 'askSlot slot 1'],
+    ['unless a key has turned it', { from: 'slot', offset: 3, isSpoken: false }, 'askSlot slot'],
+    [
+      'the third return leaves the choice open',
+      { ...AGAIN, before: { asked: ['slot'], returns: 2 } },
+      'askSlot slot,day 3',
+    ],
+    ['the fourth asks for keys', AGAIN, 'askSlot keys slot,day 4'],
+    ['but not after a key', { ...AGAIN, isSpoken: false }, 'askSlot slot,day 4'],
+    ['nor after an answer', { ...AGAIN, after: { isServed: true } }, 'askSlot slot,day 4'],
+    ['nor after a read-back', { ...AGAIN, from: 'confirm' }, 'askSlot slot,confirm 4'],
+    ['nor without choices', { from: 'department', before: { returns: 3 } }, 'askDepartment department 4'],
+    [
+      'nor in place of a read-back',
+      { from: 'slot', to: 'confirm', before: { asked: ['confirm'], returns: 3 } },
+      'askConfirm confirm,slot 4',
+    ],
+    ['the tenth is the last', { from: 'slot', before: { returns: 9 } }, 'askSlot keys slot 10'],
+    [
+      'an agent takes the next',
+      { from: 'slot', said: ['fee'], before: { returns: 10 } },
+      'fee toAgent slot 11',
+    ],
+    ['a goodbye stands', { from: 'end', before: { returns: 10 } }, 'goodbye 10'],
+    [
+      'a write starts afresh',
+      {
+        from: 'slot',
+        before: { asked: ['slot'], returns: 10 },
+        after: { changes: [{ slot: undefined, appointment: undefined, isConfirmed: true }] },
+      },
+      'askSlot',
+    ],
+  ],
+);
