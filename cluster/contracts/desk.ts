@@ -1,6 +1,6 @@
 /** The appointment desk (docs/agent/appointments.md). The panel checks the contact and the caller's identity first. */
 import { method, type Done } from '../base/contract.js';
-import { integer, oneOf, optional, text } from '../base/params.js';
+import { boolean, integer, oneOf, optional, text } from '../base/params.js';
 import type { Referenced } from './business.js';
 import type { Appointment, HisDepartment, Slot } from './patient.js';
 
@@ -109,6 +109,8 @@ export const DESK_CONTRACT = {
     toWallMs: integer(0),
     /** Leaves out the sessions that begin earlier, which the previous page has shown. */
     firstStartWallMs: optional(integer(0)),
+    /** Allows 300 slots, and without `doctor` keeps only the first of each doctor's half day. */
+    isWeek: optional(boolean),
   }).returns<FoundSlots<Referenced<Slot>>>(),
   /**
    * Asks the HIS, and resolves the unknown outcomes that its answer shows.

@@ -100,6 +100,23 @@ spec('the list of emergencies in a browser', { deadlineMs: 240_000 }, (it, befor
     await inspect('emergencies');
   });
 
+  it('tells staff to get a waiting caller answered, and keeps the hang-up behind a question', async () => {
+    const { page } = pages;
+    const entry = { id: 'w', contactId: 'w', channel: 'call', reason: 'emergency', department: 'emergency' };
+    const rest = { state: 'waiting', phone: '', text: '', count: 1, ownerName: null, mayEndCall: true };
+    const open = [{ ...entry, ...rest, createdWallMs: Date.now() }];
+    await page.route('**/api/emergencies?*', (route) =>
+      route.fulfill({ json: { open, groups: [], closed: [] } }),
+    );
+    await see('Have it answered now');
+    await inspect('emergencies-waiting');
+    assert.is(await button('End nuisance call').count(), 0);
+    await button('Not a patient?').click();
+    await see('Nobody is talking to this caller');
+    await button('Cancel').click();
+    await page.unroute('**/api/emergencies?*');
+  });
+
   it('pages through a flood, and closes its group and a selection', async () => {
     const closeAsNuisance = async (name: string): Promise<void> => {
       await button(name).click();

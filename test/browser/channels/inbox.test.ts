@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { planAddMessage } from '#appliance/business/channels/conversations/index.js';
 import { FakeClock } from '#cluster/base/clock.js';
+import { findOutOfView } from '#test/support/browser/find-clipped.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { openInboxScene } from '#test/support/panel/inbox-scene.js';
@@ -105,6 +106,46 @@ spec('conversations in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await page.locator('.contact-history button').press('Enter');
     await page.getByRole('dialog').getByText('停车场').waitFor();
     await press('Escape');
+  });
+
+  it('keeps the reply and the patient in place when an emergency arrives, with one strip', async () => {
+    const { page, panel } = pages;
+    const needed = ['.patient-card h2', '.composer textarea', '.composer-actions', '.conversation-actions'];
+    const place = () => page.locator('.composer textarea').boundingBox();
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+    assert.equal(await findOutOfView(page, ...needed), []);
+    panel.answers.set('deskAbilities', { canBook: false, canCancel: false, canRegister: false });
+    panel.answers.set('deskSchedule', { appointments: [], openChanges: [], isStale: false });
+    await press('Alt+A');
+    assert.equal(await findOutOfView(page, '.desk-patient', ...needed), []);
+    await press('Alt+A');
+    await page.locator('.desk-open').waitFor({ state: 'detached' });
+    const calm = await place();
+    const oldestWallMs = Date.now();
+    const unattended = [{ departmentId: 'reception', count: 1, oldestWallMs }];
+    const { seats, emergencies } = panel.live.siteSnapshot();
+    await scene.write('urgent', '他现在喘不上气');
+    await scene.dispatch(['1001']);
+    await pages.show({
+      seats,
+      calls: [],
+      emergencies: { ...emergencies, waiting: 1, oldestWallMs, unattended },
+    });
+    await page.getByText('Open emergencies: 1').waitFor();
+    await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/conversation-strip.png') });
+    assert.equal(await findOutOfView(page, ...needed), []);
+    assert.equal(await place(), calm);
+    const signals = ':is(.site-light-emergency, .ant-alert-error):visible:not(.emergency-strip *)';
+    assert.is(await page.locator(signals).count(), 0);
+    await page.locator('.conversation-emergency').click();
+    await log().getByText('喘不上气').waitFor();
+    assert.equal(
+      await findOutOfView(page, ...needed.slice(1), '.emergency-strip a', '.message:last-child'),
+      [],
+    );
+    await page.locator('.conversation-tabs button').nth(1).click();
+    await log().getByText('药还吃吗').waitFor();
+    await showSeats();
   });
 
   it('keeps a draft for each conversation, shows markup as text, transfers and ends', async () => {

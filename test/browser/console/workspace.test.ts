@@ -11,6 +11,7 @@ import { parseSite } from '#firmware-config/load/parse-site.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { maskLiveCalls } from '#web-admin/auth/model/mask-numbers.js';
 import { seatViewOf } from '#web-admin/site-state/model/seat-view.js';
+import { findOutOfView } from '#test/support/browser/find-clipped.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
@@ -239,9 +240,10 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
     assert.equal(await press('Alt+3'), { seat: 'seat-8001', command: 'disposition', numbers: ['3'] });
   });
 
-  it('gives the centre to the current task, and shows only what can be used', async () => {
+  it('keeps the patient in one place, and shows only what can be used', async () => {
     const { page } = pages;
-    const centre = () => page.evaluate("document.elementFromPoint(711, 230).closest('section').ariaLabel");
+    const centre = () => page.evaluate("document.elementFromPoint(711, 270).closest('section').ariaLabel");
+    const column = (name: string) => page.locator(`.workspace-${name}`).boundingBox();
     const count = (selector: string) => page.locator(`${selector}:visible`).count();
     const badges = () =>
       page.evaluate<number>(
@@ -249,18 +251,18 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
       );
     await show({});
     await see('.my-seat.seat-ready');
-    assert.equal(
-      [await centre(), await count('.workspace-panel'), await count('button:disabled')],
-      ['任务', 3, 0],
-    );
+    assert.equal([await centre(), await count('button:disabled')], ['任务', 0]);
+    const help = await column('help');
     await show({}, call({ name: 'waiting', ringingSeatIds: ['seat-8001'] }));
     await see('.patient-card');
     await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/workspace-ringing.png') });
-    assert.equal([await centre(), await count('.my-buttons button')], ['患者', 1]);
+    assert.is(await count('.my-buttons button'), 1);
+    const patient = await column('patient');
     const answer = (await page.locator('.my-buttons button:visible').boundingBox())!;
     await show(TALKING, call({ ...talkingAt('8001'), transcriptLines: LINES.length }));
     await see('.transcript-line');
     assert.match(String(await centre()), '转写');
+    assert.equal([await column('patient'), await column('help')], [patient, help]);
     assert.is(await count(':is(.my-buttons, .workspace-tools, .wrap-up) button:disabled'), 0);
     const next = (await page.locator('.my-buttons button:visible').first().boundingBox())!;
     assert.ok(next.x >= answer.x + answer.width, 'a second click on Answer hits nothing');
@@ -272,6 +274,8 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
     await show({ state: 'wrapUp', callId: 'c-1', hasCallToNote: true });
     await see('.wrap-up-due');
     assert.is(await centre(), await page.locator('.wrap-up h2').innerText());
+    assert.equal([await column('patient'), await column('help')], [patient, help]);
+    assert.equal(await findOutOfView(page, '.wrap-up-codes', '.call-note textarea', '.patient-card h2'), []);
   });
 
   it('takes a break with a reason, and dials a typed number', async () => {
@@ -326,10 +330,13 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
       await see('.knowledge-caption + ul li');
       await page.getByText('已预约周五心内科复诊。').waitFor();
       await shoot('workspace');
-      assert.equal(
-        await page.evaluate('[document.documentElement.scrollWidth, document.documentElement.scrollHeight]'),
-        [1366, 768],
-      );
+      const needed = [
+        '.patient-card h2',
+        '.transcript-line:last-child',
+        '.note-actions',
+        '.caller-tickets button',
+      ];
+      assert.equal(await findOutOfView(page, '.my-buttons', ...needed), []);
       assert.equal(await findViolations(page), []);
       await page.keyboard.press('Alt+X');
       await see('.directory input:focus');
@@ -362,6 +369,7 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
     await page.getByText('您选择的结果将同时关闭该事件').waitFor();
     await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/workspace-emergency.zh-CN.png') });
     assert.equal(await findViolations(page), []);
+    assert.equal(await findOutOfView(page, '.emergency-strip', '.patient-card h2', '.note-actions'), []);
     await button('是另一位患者，保持未关闭').click();
     await button('登记结果').waitFor();
     await show({ state: 'wrapUp', callId: 'c-2' });

@@ -6,6 +6,7 @@ import { Store } from '#cluster/store/store.js';
 import { addDemoBookings } from '#ops/tooling/lab/demo/bookings.js';
 import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { maskLiveCalls } from '#web-admin/auth/model/mask-numbers.js';
+import { findOutOfView } from '#test/support/browser/find-clipped.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import {
@@ -60,7 +61,7 @@ spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
   const type = (text: string): Promise<void> => scene.pages.page.keyboard.type(text);
   const screenshot = (name: string): Promise<unknown> =>
     scene.pages.page.screenshot({ path: join(projectRoot, `artefacts/panel-shots/${name}.png`) });
-  const CHOSEN = '.desk-slots [aria-selected=true]';
+  const CHOSEN = '.desk-chosen';
 
   async function takeChosenSlot(): Promise<void> {
     await see(CHOSEN);
@@ -100,17 +101,31 @@ spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
       pages.panel.commands.some(({ method }) => method === 'controlPhone'),
     );
     await show('talking');
-    await see('button[aria-keyshortcuts="Alt+A"]:enabled');
+    await see('.desk-week button[aria-current=true]');
+    assert.is(await pages.page.locator('.desk-week thead th').count(), 8);
+    assert.is(await pages.page.locator('.desk :focus').count(), 0, 'the week does not take the keyboard');
+    await screenshot('desk-week');
     await press('Alt+A');
-    await see('.desk input:focus');
-    await screenshot('desk-identity');
-    await type(CALLER.birthDate);
     await see('.desk-finder input:focus');
     await type('gk');
     await see(CHOSEN, '骨科');
     bookedTime = await chosenTime();
     await screenshot('desk-slots.zh-CN');
-    await takeChosenSlot();
+    const needed = ['.patient-card h2', '.call-note textarea', 'button[aria-keyshortcuts="Alt+Q"]'];
+    const week = ['.desk-finder input', '.desk-week button[aria-current=true]', CHOSEN];
+    assert.equal(await findOutOfView(pages.page, ...needed, ...week), []);
+    assert.ok((await pages.page.locator('.call-note textarea').boundingBox())!.height < 90, 'three lines');
+    assert.equal(await findViolations(pages.page), []);
+    await press('Enter');
+    await see('.desk-identity input:focus');
+    await see('.desk-identity', bookedTime);
+    await screenshot('desk-identity');
+    assert.equal(await findOutOfView(pages.page, ...needed, '.desk-identity input'), []);
+    await type(CALLER.birthDate);
+    await see('.desk-confirmation button:focus');
+    assert.equal(await findOutOfView(pages.page, ...needed, '.desk-confirmation button'), []);
+    assert.equal(changes(), []);
+    await press('Enter');
     await see('.desk .ant-alert-success', bookedTime);
 
     assert.is(await pages.page.evaluate(`${keys}.length`), ACTIONS_MAX);
@@ -126,8 +141,9 @@ spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await tabTo(/改\s?约/, bookedTime);
     await see('.desk', '选择新时间');
     await see(CHOSEN, '骨科');
+    const first = await chosenTime();
     await press('ArrowDown');
-    await see(`${CHOSEN}:nth-child(2)`);
+    await eventually('another slot is chosen', async () => (await chosenTime()) !== first);
     const time = await chosenTime();
     await takeChosenSlot();
     await see('.desk .ant-alert-success', `改约成功：${time}`);
@@ -158,6 +174,16 @@ spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await see(CHOSEN, '心内科');
     assert.ok((await chosenTime()) !== lostTime);
     await screenshot('desk-alternatives');
+  });
+
+  it("opens all of a doctor's times from the week", async () => {
+    const { page } = scene.pages;
+    const times = page.locator('.desk-week td button');
+    const sessions = await times.count();
+    await page.locator('.desk-week th button', { hasText: '王建华' }).click();
+    await eventually('there are more times', async () => (await times.count()) > sessions);
+    assert.is(await page.locator('.desk-week tbody tr').count(), 1);
+    await screenshot('desk-doctor');
   });
 
   it("searches by a complaint, and starts with the specialty of the caller's words", async () => {
@@ -218,7 +244,7 @@ spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await type('k');
     assert.is(await page.locator('.call-note textarea').inputValue(), '');
     assert.is(await page.locator('.desk-finder input').inputValue(), 'xnk');
-    assert.ok(await page.evaluate("document.elementFromPoint(711, 400).closest('.desk-open') !== null"));
+    assert.ok(await page.evaluate("document.elementFromPoint(711, 400).closest('.desk-panel') !== null"));
     await see(CHOSEN, '心内科');
   });
 
@@ -278,7 +304,7 @@ spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
 
     // The first appointment leaves the HIS's list, and the next booking reads the list again.
     his.appointments = his.appointments.slice(1);
-    await pages.page.locator('.desk-slots [role=option]', { hasText: '13:30-17:00' }).first().click();
+    await pages.page.locator('.desk-week button', { hasText: '13:30-17:00' }).first().click();
     await see('.desk-confirmation button:focus');
     await press('Enter');
     const doubted = pages.page.locator('.desk-appointments li', {

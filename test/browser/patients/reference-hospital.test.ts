@@ -47,12 +47,12 @@ spec('the reference hospital', { deadlineMs: 90_000 }, (it, before) => {
     await page.locator('.patient-card', { hasText: family + given }).waitFor();
     await scene.showCall(CALLER, 'talking');
     await page.locator('button[aria-keyshortcuts="Alt+A"]').click();
-    await page.locator('.desk input:focus').pressSequentially(birthDate);
     await page.locator('.desk-finder input').fill('陈明');
-    const session = page.locator('.desk-slots [aria-selected=true]', { hasText: '陈明' });
+    const session = page.locator('.desk-chosen', { hasText: '陈明' });
     for (const text of ['08:00-12:00', '¥37', '余 17 号']) assert.match(await session.innerText(), text);
     await scene.shoot('sessions');
     await page.keyboard.press('Enter');
+    await page.locator('.desk-identity input:focus').pressSequentially(birthDate);
     await page.locator('.desk-confirmation button:focus').click();
     await page.locator('.desk .ant-alert-success', { hasText: '08:30-09:00' }).waitFor();
     await scene.untilSms(CALLER, `${scene.tomorrow.written} 08:30-09:00的门诊预约成功（就诊序号4）`);

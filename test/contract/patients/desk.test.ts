@@ -3,7 +3,7 @@ import type { ContactBooking } from '#appliance/business/channels/contacts/schem
 import { getMessageText, listMessages } from '#appliance/business/channels/sms/index.js';
 import type { DeskView, Visit } from '#appliance/business/patients/appointments/schemas.js';
 import { FakeClock } from '#cluster/base/clock.js';
-import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { withCheckCharacter } from '#cluster/base/written-text.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
@@ -47,6 +47,41 @@ spec('appointment desk', { deadlineMs: 60_000 }, (it, before) => {
     };
     return { ...demo, nodes, serve, readSms };
   }
+
+  it('shows the week before the identity check, and books only after it', async (t) => {
+    const { nodes, changes, his } = await open(t);
+    const { agent } = await serveDeskCall(t, store, nodes.a, 'c1', FIRST.phones[0]!);
+    const sessionOf = ({ doctor, startWallMs }: Visit): string =>
+      `${doctor} ${String(Math.floor((startWallMs + 8 * HOUR_MS) / (12 * HOUR_MS)))}`;
+    const week = await agent.slots({ isWeek: true });
+    const [first] = week as [Visit];
+    const all = await agent.slots({
+      isWeek: true,
+      departmentCode: first.departmentCode,
+      doctor: first.doctor,
+    });
+    const firsts = all.filter((slot, at) => at === 0 || sessionOf(all[at - 1]!) !== sessionOf(slot));
+    assert.ok(firsts.length > 1 && firsts.length < all.length);
+    assert.equal(timesOf(week.filter(({ doctor }) => doctor === first.doctor)), timesOf(firsts));
+    assert.ok(week.every(({ startWallMs }) => startWallMs < Date.now() + 7 * DAY_MS));
+
+    // Every answered call shows this week, so the HIS is not asked for each.
+    const asked = his.received().length;
+    assert.equal(timesOf(await agent.slots({ isWeek: true })), timesOf(week));
+    assert.is(his.received().length, asked);
+
+    await agent.request('patient/refresh', {});
+    const { card } = await agent.request<{ card: { patient: { ref: string } } }>('patient');
+    const moved = { patientRef: card.patient.ref, appointmentRef: 'any' };
+    assert.is(await agent.change(card.patient, first), 'DESK_NOT_CONFIRMED');
+    assert.is(await agent.request('desk/slots', { isWeek: true, moved }), 'DESK_NOT_CONFIRMED');
+    assert.is((await agent.request<DeskView>('desk')).patient, null);
+    assert.equal(changes(), []);
+    await agent.identify(FIRST.birthDate);
+    assert.is(await agent.change(card.patient, first), 'done');
+    const after = await agent.slots({ isWeek: true });
+    assert.not.ok(after.some((one) => one.doctor === first.doctor && one.startWallMs === first.startWallMs));
+  });
 
   it('books, moves and cancels once each, with an SMS, a disposition, a count and an audit entry', async (t) => {
     const { serve, changes, readSms } = await open(t);

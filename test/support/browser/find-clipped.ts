@@ -83,3 +83,30 @@ export async function findBelowFold(page: Page, ...selectors: readonly string[])
     }
   return found;
 }
+
+/** Waits for each selector, and returns those whose first match is outside the window, scrolled out of its panel or covered. */
+export async function findOutOfView(page: Page, ...selectors: readonly string[]): Promise<readonly string[]> {
+  const found: string[] = [];
+  for (const selector of selectors) await page.locator(selector).first().waitFor();
+  await page.evaluate('scrollTo(0, 0)');
+  for (const selector of selectors) {
+    const isInView = await page
+      .locator(selector)
+      .first()
+      .evaluate((one: Shown & { readonly contains: (other: unknown) => boolean }) => {
+        const { document } = globalThis as unknown as {
+          readonly document: { readonly elementFromPoint: (x: number, y: number) => unknown };
+        };
+        const { left, right, top, bottom } = one.getBoundingClientRect();
+        return [top + 2, bottom - 2].every((y) =>
+          one.contains(document.elementFromPoint((left + right) / 2, y)),
+        );
+      });
+    if (!isInView) found.push(selector);
+  }
+  const size = await page.evaluate<number[]>(
+    '[document.documentElement.scrollWidth, document.documentElement.scrollHeight]',
+  );
+  const { width, height } = page.viewportSize()!;
+  return size.join() === [width, height].join() ? found : [...found, `the page is ${size.join(' by ')}`];
+}

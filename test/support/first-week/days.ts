@@ -127,10 +127,10 @@ export const steps: Steps = {
     await phones.talk(patient, DAY_AGENT.extension);
     await page.locator('.patient-card', { hasText: family + given }).waitFor();
     await page.locator('button[aria-keyshortcuts="Alt+A"]').click();
-    await page.locator('.desk input:focus').pressSequentially(birthDate);
     await page.locator('.desk-finder input').fill('周平');
-    await page.locator('.desk-slots [aria-selected=true]', { hasText: '周平' }).waitFor();
+    await page.locator('.desk-chosen', { hasText: '周平' }).waitFor();
     await page.keyboard.press('Enter');
+    await page.locator('.desk-identity input:focus').pressSequentially(birthDate);
     await page.locator('.desk-confirmation button:focus').click();
     await hospital.untilSms(CALLER, '门诊预约成功（就诊序号1）');
     assert.equal(await his.sql('SELECT patient FROM appointment'), [{ patient: id }]);

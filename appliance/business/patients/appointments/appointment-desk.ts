@@ -67,11 +67,15 @@ export class AppointmentDesk {
     return {
       deskAbilities: () => this.abilities,
       clinics: async () => ({ clinics: await slots.listClinics() }),
-      findSlots: async ({ departmentCode, doctor, fromWallMs, toWallMs, firstStartWallMs = 0 }) => {
-        const found = await slots.find(
-          { fromWallMs, toWallMs, ...present({ departmentCode, doctor }) },
-          ({ startWallMs }) => startWallMs >= firstStartWallMs,
-        );
+      findSlots: async ({ departmentCode, doctor, fromWallMs, toWallMs, firstStartWallMs = 0, isWeek }) => {
+        const isFromNow = Math.abs(fromWallMs - this.#context.clock.wallMs()) < DEADLINE_MS;
+        const isShared = isWeek === true && isFromNow && (departmentCode ?? doctor) === undefined;
+        const found = await (isShared && firstStartWallMs === 0
+          ? slots.findSharedWeek({ fromWallMs, toWallMs })
+          : slots.find(
+              { fromWallMs, toWallMs, ...present({ departmentCode, doctor, isWeek }) },
+              ({ startWallMs }) => startWallMs >= firstStartWallMs,
+            ));
         return { ...found, slots: found.slots.map((slot) => slots.offer(slot)) };
       },
       deskSchedule: ({ patientRef }) => this.#getSchedule(patientRef),
@@ -79,7 +83,9 @@ export class AppointmentDesk {
         changes: describeChanges(this.#parts.keys, await table.listOfContact(callId)),
       }),
       changeAppointment: (request) =>
-        this.#answer({ outcome: 'unknown' } as const, (deadline) => this.change(request, deadline)),
+        this.#answer({ outcome: 'unknown' } as const, (deadline) => this.change(request, deadline)).finally(
+          () => slots.forgetWeek(),
+        ),
       dismissChange: async ({ patientRef, id }) => {
         const { openChanges } = await this.#getSchedule(patientRef);
         if (!openChanges.some((change) => change.id === id && change.canDismiss))

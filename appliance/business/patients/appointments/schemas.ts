@@ -22,6 +22,7 @@ export const Visit = Type.Object({
   ref: Type.String(),
   ...visitTime,
   department: Type.String({ description: 'Empty if it is withheld, as are the doctor and the location.' }),
+  departmentCode: Type.Optional(Type.String({ description: 'Only in the slots of a week.' })),
   doctor: Type.String(),
   location: Type.String(),
   doctorGrade: Type.Optional(Type.String()),

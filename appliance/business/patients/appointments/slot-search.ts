@@ -1,5 +1,5 @@
 /** Finds free slots in the HIS. Slots are cached only if the interface asks for a copy. */
-import { addDays, dayOf, instantOf } from '#cluster/base/calendar.js';
+import { addDays, dateTimeText, dayOf, instantOf } from '#cluster/base/calendar.js';
 import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import type { Referenced } from '#cluster/contracts/business.js';
 import type { Clinic, FoundSlots } from '#cluster/contracts/desk.js';
@@ -14,7 +14,11 @@ import { decryptFields } from '../patient-index/index-rows.js';
 import { referenced } from '../patient-index/patient-cards.js';
 import { SlotCopy } from './slot-copy.js';
 
-type Search = SlotQuery & { readonly doctor?: string };
+type Search = SlotQuery & {
+  readonly doctor?: string;
+  /** For a timetable: allows more slots, and without `doctor` keeps only the first of each doctor's half day. */
+  readonly isWeek?: boolean;
+};
 
 /** The sessions that staff have cancelled in Wardline. The HIS may still have them open. */
 export interface CancelledClinics {
@@ -28,6 +32,9 @@ const SLOT_FIELD = 'his_outbox.sealed';
 const PAGE_SIZE = 80;
 const PAGES_MAX = 10;
 const SLOTS_MAX = 60;
+/** Twenty doctors with two sessions on each day, or one doctor's whole week. */
+const WEEK_SLOTS_MAX = 300;
+const WEEK_SHARED_MS = 30_000;
 const SEARCH_MS = 4000;
 const COPY_AFTER_MS = 200;
 const CANCELLED_WAIT_MS = 300;
@@ -48,6 +55,7 @@ export class SlotSearch {
   readonly #clinics = new Map<string, Clinic>();
   readonly #readCancelled: (() => Promise<CancelledClinics>) | undefined;
   #cancelled: CancelledClinics = { hasSlot: () => false, hasAppointment: () => false };
+  #week: { readonly sinceMs: number; readonly found: Promise<FoundSlots> } | undefined;
   #survey = Promise.resolve();
   #surveyDueMs = -Infinity;
 
@@ -63,7 +71,7 @@ export class SlotSearch {
   }
 
   /**
-   * Returns up to 60 free slots that can still be booked, including the sessions that are under way at the start of the period.
+   * Returns up to 60 free slots, or 300 of a week, that can still be booked, including the sessions that are under way at the start of the period.
    * @param isWanted A further condition that no protocol can express, such as the time of day.
    * @throws HIS_NO_INTERFACE, HIS_UNAVAILABLE
    */
@@ -86,6 +94,27 @@ export class SlotSearch {
     return answer ?? this.#search(query, fits, () => Promise.resolve(pages.pop() ?? []));
   }
 
+  /**
+   * Finds the coming week of the whole hospital. Every answered call shows it, so the agents of a node share one answer.
+   * The HIS still decides who gets a slot.
+   */
+  async findSharedWeek(query: SlotQuery): Promise<FoundSlots> {
+    const nowMs = this.#context.clock.monotonicMs();
+    if (this.#week === undefined || nowMs - this.#week.sinceMs > WEEK_SHARED_MS)
+      this.#week = { sinceMs: nowMs, found: this.find({ ...query, isWeek: true }) };
+    const found = await this.#week.found.catch((error: unknown) => {
+      this.forgetWeek();
+      throw error;
+    });
+    const { hasSlot } = await this.getCancelled();
+    return { ...found, slots: found.slots.filter((slot) => !hasSlot(slot)) };
+  }
+
+  /** Call this after a write, which has taken or freed a slot, or has shown that one is gone. */
+  forgetWeek(): void {
+    this.#week = undefined;
+  }
+
   /** Returns the last known cancellations if the store fails or is slow. */
   async getCancelled(): Promise<CancelledClinics> {
     const { clock, log } = this.#context;
@@ -104,12 +133,20 @@ export class SlotSearch {
   }
 
   async #search(
-    { doctor, ...query }: Search,
+    { doctor, isWeek = false, ...query }: Search,
     fits: (slot: Slot) => boolean,
     ask: (query: SlotQuery) => Promise<readonly Slot[]>,
   ): Promise<FoundSlots> {
-    const { clock } = this.#context;
+    const { clock, timeZone } = this.#context;
     const { departmentCode, toWallMs } = query;
+    const limit = isWeek ? WEEK_SLOTS_MAX : SLOTS_MAX;
+    const keyOf = (slot: Slot): string => {
+      // The slots of a department that names no doctors could not be listed in any other way.
+      const isWhole = !isWeek || doctor !== undefined || (departmentCode !== undefined && !slot.doctor);
+      if (isWhole) return `${slot.id} ${String(slot.startWallMs)}`;
+      const start = dateTimeText(slot.startWallMs, timeZone);
+      return JSON.stringify([slot.department?.code, slot.doctor, start.slice(0, 10), start.slice(11) < '12']);
+    };
     const deadline = new Deadline(clock, SEARCH_MS);
     const found = new Map<string, Slot>();
     const nowWallMs = Math.floor(clock.wallMs());
@@ -122,17 +159,18 @@ export class SlotSearch {
         const isInPeriod = isDueBetween(slot, firstWallMs, toWallMs) && bookableUntil(slot) > nowWallMs;
         const isInDepartment =
           departmentCode === undefined || (slot.department?.code ?? departmentCode) === departmentCode;
-        if (isInPeriod && isInDepartment && (doctor === undefined || slot.doctor === doctor) && fits(slot))
-          found.set(`${slot.id} ${String(slot.startWallMs)}`, slot);
+        if (!isInPeriod || !isInDepartment || (doctor !== undefined && slot.doctor !== doctor)) continue;
+        const key = keyOf(slot);
+        if (slot.startWallMs <= (found.get(key)?.startWallMs ?? Infinity) && fits(slot)) found.set(key, slot);
       }
       const lastWallMs = page.reduce((last, { startWallMs }) => Math.max(last, startWallMs), 0);
       fromWallMs =
         page.length < PAGE_SIZE ? toWallMs : Math.max(lastWallMs, fromWallMs + MINUTE_MS, firstWallMs);
-      if (found.size >= SLOTS_MAX || deadline.leftMs <= 0) break;
+      if (found.size >= limit || deadline.leftMs <= 0) break;
     }
     return {
-      slots: [...found.values()].toSorted((a, b) => a.startWallMs - b.startWallMs).slice(0, SLOTS_MAX),
-      hasMore: found.size > SLOTS_MAX || fromWallMs < toWallMs,
+      slots: [...found.values()].toSorted((a, b) => a.startWallMs - b.startWallMs).slice(0, limit),
+      hasMore: found.size > limit || fromWallMs < toWallMs,
     };
   }
 

@@ -12,6 +12,7 @@ export const messages = {
   },
   'emergencies.show': { en: 'Open the list', zh: '查看急救事件' },
   'emergencies.none': { en: 'No open emergencies', zh: '暂无未关闭的急救事件' },
+  'emergencies.calm': { en: 'No emergency is waiting', zh: '暂无等待处理的急救' },
   'emergencies.stale': {
     en: 'The database cannot be read. This list shows new calls and the last known entries; record outcomes when it is back.',
     zh: '数据库暂时无法读取。当前显示新来电和最近已知的事件，请在恢复后登记结果。',
@@ -81,6 +82,13 @@ export const messages = {
   'emergencies.endCallSure': {
     en: 'Hang up on this caller? There will be no callback.',
     zh: '确定挂断该来电？系统不会回拨。',
+  },
+  'emergencies.answer': { en: 'Answer at my seat', zh: '去我的坐席接听' },
+  'emergencies.getAnswered': { en: 'Have it answered now', zh: '请立即安排人员接听' },
+  'emergencies.notPatient': { en: 'Not a patient?', zh: '不是患者？' },
+  'emergencies.endWaitingSure': {
+    en: 'Nobody is talking to this caller. Hang up only if you know that it is a nuisance call. There will be no callback.',
+    zh: '目前没有人与该来电者通话。只有确知是骚扰电话才可挂断，系统不会回拨。',
   },
   'emergencyChannel.call': { en: 'Call', zh: '电话' },
   'emergencyChannel.chat': { en: 'Chat', zh: '在线咨询' },

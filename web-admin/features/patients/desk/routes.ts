@@ -13,7 +13,7 @@ import type { ConfirmedPatient } from '#appliance/business/patients/access/model
 import { countBookings } from '#appliance/business/patients/appointments/index.js';
 import { BookingCount, DeskView, Visit } from '#appliance/business/patients/appointments/schemas.js';
 import { hisHints } from '#appliance/business/patients/his/model/hints.js';
-import { dayOf } from '#cluster/base/calendar.js';
+import { addDays, dayOf, periodOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { badField } from '#cluster/base/request-errors.js';
@@ -32,6 +32,7 @@ import type { Parts } from './feature.js';
 import { hints } from './messages.js';
 
 const SEARCH_DAYS = 14;
+const WEEK_DAYS = 7;
 
 const reference = text(64, requestHints.cardReference.en);
 const patientParams = Type.Object({ ...callParams.properties, patientRef: reference }, strict);
@@ -176,7 +177,8 @@ export const routes = {
     },
   }),
   'POST /api/calls/:callId/desk/slots': route({
-    summary: 'Ask the HIS for up to 60 free slots in the 14 days from a time',
+    summary:
+      'Ask the HIS for up to 60 free slots in the 14 days from a time, or for a week; needs no identity check',
     access: AGENT_ROLES,
     priority: 'interactive',
     params: callParams,
@@ -187,6 +189,8 @@ export const routes = {
         fromWallMs,
         /** Leaves out the sessions that are under way at `fromWallMs`, which the previous page has shown. */
         isNextPage: Type.Optional(flag),
+        /** Up to 300 slots of seven calendar days. Without `doctor`, only the first of each doctor's half day. */
+        isWeek: Type.Optional(flag),
         /** Replaces `departmentCode` with the department of an appointment that is to be moved. */
         moved: Type.Optional(
           Type.Object(
@@ -200,15 +204,20 @@ export const routes = {
     response: frozen(Type.Object({ slots: Type.Array(Visit), hasMore: Type.Boolean() })),
     async handle({ parts, clock, commands, callers, account, params, body }) {
       const call = await getAnsweredCall(parts, account, params.callId);
-      const { moved, fromWallMs = nowOf(clock), isNextPage = false, ...clinic } = body;
+      const { moved, fromWallMs = nowOf(clock), isNextPage = false, isWeek = false, ...clinic } = body;
+      const { zone } = parts.settings;
+      const lastDay = addDays(dayOf(fromWallMs, zone), WEEK_DAYS - 1);
       const period = {
         fromWallMs,
-        toWallMs: fromWallMs + SEARCH_DAYS * DAY_MS,
+        toWallMs: isWeek ? periodOf([lastDay, lastDay], zone).to : fromWallMs + SEARCH_DAYS * DAY_MS,
+        isWeek,
         ...(isNextPage && { firstStartWallMs: fromWallMs }),
       };
       const find = async (filter: typeof clinic, showsDetails: boolean) => {
         const { slots, hasMore } = await commands.ask('business', 'findSlots', { ...filter, ...period });
-        return { slots: slots.map((slot) => visitOf(slot, showsDetails)), hasMore };
+        const codeOf = ({ department }: Referenced<Slot>) =>
+          isWeek && showsDetails && department?.code !== undefined && { departmentCode: department.code };
+        return { slots: slots.map((slot) => ({ ...visitOf(slot, showsDetails), ...codeOf(slot) })), hasMore };
       };
       if (moved === undefined) return find(clinic, true);
       const { card, showsDetails } = await callers.get(call, moved.patientRef);

@@ -63,6 +63,10 @@ export const messages = {
   'seatPage.logout': { en: 'Log out', zh: '签出' },
   'seatPage.ready': { en: 'Ready', zh: '示闲' },
   'seatPage.notReady': { en: 'Not ready', zh: '示忙' },
+  'seatPage.answerFirst': {
+    en: 'Your note and the free slots appear here once you answer.',
+    zh: '接听后，这里显示通话小结和号源。',
+  },
   'seatPage.quiet': { en: 'No active call', zh: '暂无来电' },
   'seatPage.ringsBack': { en: 'Callback: answer to dial the caller', zh: '回拨：接听后自动呼叫来电者' },
   'seatPage.dialled': { en: 'Called number', zh: '被叫号码' },

@@ -18,6 +18,7 @@ import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { CallButton } from '../../../patients/tickets/ui/call-button.tsx';
+import { useSeatPart } from '../../../telephony/agents/ui/use-seat.ts';
 import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { ClosingForm, type ClosingTarget } from './closing-form.tsx';
 
@@ -49,17 +50,30 @@ function Actions({ entry, act, onClose }: Handlers & { readonly entry: OpenEmerg
   const { id, phone, mayEndCall } = entry;
   const hangUp = () =>
     callApi('POST /api/emergencies/close', { body: { ids: [id], outcome: 'nuisance', endsCall: true } });
-  if (mayEndCall)
+  const isAtSeat = useSeatPart(() => true) === true;
+  const isWaiting = entry.state === 'waiting';
+  if (isLive(entry))
     return (
-      <ConfirmButton
-        size="small"
-        label={t('emergencies.endCall')}
-        question={t('emergencies.endCallSure')}
-        description={phone}
-        onConfirm={() => act(hangUp)}
-      />
+      <Flex gap={8} align="center">
+        {isWaiting && isAtSeat && (
+          <SmallButton type="primary" href="#/seat">
+            {t('emergencies.answer')}
+          </SmallButton>
+        )}
+        {isWaiting && !isAtSeat && <b>{t('emergencies.getAnswered')}</b>}
+        {mayEndCall && (
+          <ConfirmButton
+            size="small"
+            type="link"
+            label={t('emergencies.notPatient')}
+            question={t(isWaiting ? 'emergencies.endWaitingSure' : 'emergencies.endCallSure')}
+            description={phone}
+            okText={t('emergencies.endCall')}
+            onConfirm={() => act(hangUp)}
+          />
+        )}
+      </Flex>
     );
-  if (isLive(entry)) return null;
   return (
     <span className="row-acts">
       <SmallButton onClick={() => act(() => callApi('POST /api/emergencies/:id/take', { params: { id } }))}>

@@ -1,4 +1,4 @@
-/** The open emergencies of the user's departments whose patients are not with a person. Shown above every page. */
+/** The open emergencies of the user's departments whose patients are not with a person. Shown above every page, and in the workspace's strip. */
 import { Alert, Button } from 'antd';
 import type { ReactNode } from 'react';
 import { AGENT_ROLES, callerScopeOf, isInScope } from '#appliance/business/base/model/roles.ts';
@@ -20,7 +20,8 @@ export function EmergencyBanner({ route }: FrameProps): ReactNode {
   const oldestWallMs = useLivePart(({ snapshot }) =>
     Math.min(...ownOf(snapshot).map((one) => one.oldestWallMs)),
   );
-  if (count === 0 || route === 'emergencies' || !hasRole(account, ...AGENT_ROLES)) return null;
+  if (count === 0 || ['emergencies', 'seat'].includes(route) || !hasRole(account, ...AGENT_ROLES))
+    return null;
   return (
     <Alert
       banner

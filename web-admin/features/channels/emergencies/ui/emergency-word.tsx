@@ -106,7 +106,7 @@ function OfCall({ callId, isLive, isEmergency, hasOpen }: SeatCall): ReactNode {
     <Alert
       type="warning"
       title={
-        <Flex vertical gap={4}>
+        <Flex wrap gap="4px 24px">
           {isAsked && <Words onSaid={() => setSaid(true)} />}
           {earlier.slice(-SHOWN_MAX).map((entry) => (
             <Earlier key={entry.id} entry={entry} isAsked={isAsked} reload={() => void refetch()} />

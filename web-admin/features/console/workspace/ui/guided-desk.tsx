@@ -28,5 +28,10 @@ export function GuidedDesk({
   }>();
   if (suggestion?.offers[0] !== undefined && (suggestion !== last?.suggestion || callId !== last.callId))
     setLast({ callId, suggestion });
-  return <DeskPanel suggestion={last?.callId === callId ? last?.suggestion : undefined} />;
+  return (
+    <DeskPanel
+      isCall={conversation === undefined}
+      suggestion={last?.callId === callId ? last?.suggestion : undefined}
+    />
+  );
 }

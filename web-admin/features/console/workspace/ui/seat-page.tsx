@@ -15,6 +15,7 @@ import { ConversationPanel } from '../../../channels/inbox/ui/conversation-panel
 import { ConversationTabs, useSelection } from '../../../channels/inbox/ui/conversation-tabs.tsx';
 import { WaitingEmergencies } from '../../../channels/inbox/ui/waiting-emergencies.tsx';
 import { useInbox, useReplies } from '../../../channels/inbox/ui/use-inbox.ts';
+import { EmergencyStrip } from './emergency-strip.tsx';
 import { KnowledgePanel } from './knowledge-panel.tsx';
 import { HistoryPanel } from './history-panel.tsx';
 import { KnownFactsPanel } from '../../../patients/assistant/ui/known-facts-panel.tsx';
@@ -57,6 +58,7 @@ function useKeepSessionAlive(isAtPhone: boolean): void {
 }
 
 function Workspace(): ReactNode {
+  const t = useTexts();
   const call = useServedCall();
   const inbox = useInbox();
   const replies = useReplies();
@@ -65,17 +67,7 @@ function Workspace(): ReactNode {
   const isOnCall = call !== undefined && call.phase !== 'wrapUp';
   return (
     <div className="workspace">
-      <PhoneBar />
-      <div className="workspace-bar">
-        {inbox && <ConversationTabs {...selection} inbox={inbox} isOnCall={isOnCall} />}
-        <div className="workspace-tools">
-          <CallTools />
-          <ConferenceControls />
-          <HelpButton />
-          <ShortcutHelp />
-        </div>
-      </div>
-      <div className="workspace-alerts">
+      <EmergencyStrip>
         <OwnKeywordAlert />
         <EmergencyWord />
         {inbox && (
@@ -86,6 +78,16 @@ function Workspace(): ReactNode {
             open={selection.select}
           />
         )}
+      </EmergencyStrip>
+      <PhoneBar />
+      <div className="workspace-bar">
+        {inbox && <ConversationTabs {...selection} inbox={inbox} isOnCall={isOnCall} />}
+        <div className="workspace-tools">
+          <CallTools />
+          <ConferenceControls />
+          <HelpButton />
+          <ShortcutHelp />
+        </div>
       </div>
       <ShownConversationId value={shown?.conversationId}>
         <div className="workspace-columns">
@@ -94,27 +96,28 @@ function Workspace(): ReactNode {
               callId={shown?.conversationId ?? call?.callId}
               isAnswered={shown !== undefined || (call !== undefined && call.phase !== 'ringing')}
             />
-            <GuidedDesk conversation={shown} />
             <HistoryPanel />
           </div>
-          {shown === undefined ? (
-            <div className="workspace-column workspace-task">
-              <TasksPanel />
+          <div className="workspace-column workspace-task">
+            {shown === undefined && <TasksPanel />}
+            {shown === undefined ? (
               <TranscriptPanel />
-
-              <NotesPanel Suggestion={SuggestedNote} />
-
-              <WrapUpPanel>
-                <FilledDisposition />
-                <SuggestedDisposition />
-              </WrapUpPanel>
-            </div>
-          ) : (
-            <div key={shown.conversationId} className="workspace-column workspace-task">
-              <ConversationPanel conversation={shown} replies={replies} />
-            </div>
-          )}
-          <div className="workspace-column">
+            ) : (
+              <ConversationPanel key={shown.conversationId} conversation={shown} replies={replies} />
+            )}
+            <GuidedDesk conversation={shown} />
+            <p className="workspace-empty hint">{t('seatPage.answerFirst')}</p>
+            {shown === undefined && (
+              <>
+                <NotesPanel Suggestion={SuggestedNote} />
+                <WrapUpPanel>
+                  <FilledDisposition />
+                  <SuggestedDisposition />
+                </WrapUpPanel>
+              </>
+            )}
+          </div>
+          <div className="workspace-column workspace-help">
             <KnownFactsPanel />
 
             <KnowledgePanel conversation={shown} />
@@ -143,6 +146,7 @@ export default function SeatPage(): ReactNode {
   if (isLoggedIn === undefined) return <Skeleton active />;
   return (
     <>
+      {!isLoggedIn && <EmergencyStrip />}
       <h1 className={isLoggedIn ? 'only-heard' : undefined}>{t('nav.seat')}</h1>
       {findAgent(directory, account.name) === undefined ? (
         <Empty description={t('seatPage.noAgent')} />

@@ -1,4 +1,4 @@
-/** The desk once the patient is confirmed: the appointments, the free slots, and the confirmation of a change. */
+/** The desk: the free slots, the identity check that a change needs, the appointments, and the confirmation. */
 import { useQueryClient } from '@tanstack/react-query';
 import { Button, Flex } from 'antd';
 import { useState, type ReactNode } from 'react';
@@ -12,6 +12,8 @@ import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { dispositionKey, useFilledDisposition } from './filled-disposition.tsx';
+import { IdentityStep } from './identity-step.tsx';
+import { PatientLine } from './patient-line.tsx';
 import { SlotFinder } from './slot-finder.tsx';
 import { listClashes, useVisitDetails, useVisitTime, VisitText } from './visit-text.tsx';
 
@@ -185,10 +187,17 @@ function Confirmation({ callId, patient, change, close }: ConfirmationProps): Re
   );
 }
 
-export function BookingStep({ view, ...step }: StepProps & { readonly view: DeskView }): ReactNode {
-  const { callId, patient, reload } = step;
+interface BookingStepProps {
+  readonly callId: string;
+  readonly view: DeskView;
+  readonly isFocused: boolean;
+  readonly refetch: () => Promise<void>;
+}
+
+export function BookingStep({ callId, view, isFocused, refetch }: BookingStepProps): ReactNode {
   const t = useTexts();
   const timeOf = useVisitTime();
+  const [isIdentifying, setIdentifying] = useState(false);
   const [moved, setMoved] = useState<Visit>();
   const [change, setChange] = useState<Change>();
   const [result, setResult] = useState<Result>();
@@ -199,44 +208,91 @@ export function BookingStep({ view, ...step }: StepProps & { readonly view: Desk
     setMoved(nextMoved);
     setChange(next);
   };
+  const patient = isIdentifying ? null : view.patient;
+  const [patientRef, setPatientRef] = useState(patient?.ref);
+  if (patientRef !== patient?.ref) {
+    setPatientRef(patient?.ref);
+    // A chosen slot outlasts the identity check. Everything else was about the previous patient.
+    begin(change?.kind === 'book' ? change : undefined);
+  }
+  // The query shows its own error.
+  const reload = (): void => void refetch().catch(() => undefined);
   const close = (answer?: Answer): void => {
     setChange(undefined);
-    if (change === undefined || answer === undefined) return;
+    setIdentifying(false);
+    if (change === undefined || answer === undefined || patient === null) return;
     setResult({ ...change, ...answer, earlierRefs: patient.appointments.map(({ ref }) => ref) });
     if (answer.outcome === 'done' || answer.outcome === 'unknown') setMoved(undefined);
     reload();
   };
-  const isExplained = result?.outcome === 'unknown' && patient.openChanges.length > 0;
+  const isAsking = patient === null && (isIdentifying || change !== undefined || !view.canBook);
+  const isExplained = result?.outcome === 'unknown' && patient?.openChanges.length !== 0;
   return (
     <>
-      {result === undefined || isExplained ? null : <ResultNotice result={settle(result, patient)} />}
-      <OpenChanges {...step} />
-      {patient.isStale && <p className="bad-text">{t('patient.hisDown')}</p>}
-      {!patient.showsDetails && <p className="hint">{t('desk.withheld')}</p>}
-      {change !== undefined && (
-        <Confirmation callId={callId} patient={patient} change={change} close={close} />
+      {!view.canBook && !view.canCancel && <p className="hint">{t('desk.unsupported')}</p>}
+      {patient === null && (
+        <div className={isAsking ? 'desk-identity' : undefined}>
+          <div className="desk-patient">
+            {change === undefined ? (
+              <span className="hint">{!isAsking && t('desk.identifyLater')}</span>
+            ) : (
+              <VisitText visit={change.visit} />
+            )}
+            {view.canBook && (
+              <SmallButton onClick={() => (isAsking ? close() : setIdentifying(true))}>
+                {t(isAsking ? 'desk.slots' : 'desk.identify')}
+              </SmallButton>
+            )}
+          </div>
+          {isAsking && (
+            <IdentityStep
+              callId={callId}
+              canRegister={view.canRegister}
+              done={() => refetch().then(() => setIdentifying(false))}
+            />
+          )}
+        </div>
       )}
-      {change === undefined && moved === undefined && (
-        <ul className="desk-appointments" aria-label={t('patient.appointments')}>
-          {patient.appointments.length === 0 && <li className="hint">{t('desk.noAppointments')}</li>}
-          {patient.appointments.map((visit) => (
-            <li key={visit.ref}>
-              <VisitText visit={visit} hasClash={listClashes(visit, patient.appointments).length > 0} />
-              {view.canBook && view.canCancel && !visit.doubt && (
-                <SmallButton onClick={() => begin(undefined, visit)}>{t('desk.move')}</SmallButton>
-              )}
-              {view.canCancel && !visit.doubt && (
-                <SmallButton onClick={() => begin({ kind: 'cancel', visit })}>{t('desk.cancel')}</SmallButton>
-              )}
-            </li>
-          ))}
-        </ul>
-      )}
-      {change === undefined && moved !== undefined && (
-        <Flex justify="space-between" gap={8}>
-          <b>{t('desk.moving', { time: timeOf(moved) })}</b>
-          <SmallButton onClick={() => setMoved(undefined)}>{t('desk.back')}</SmallButton>
-        </Flex>
+      {patient !== null && (
+        <>
+          <PatientLine
+            callId={callId}
+            patient={patient}
+            leave={() => setIdentifying(true)}
+            refetch={refetch}
+          />
+          {result === undefined || isExplained ? null : <ResultNotice result={settle(result, patient)} />}
+          <OpenChanges callId={callId} patient={patient} reload={reload} />
+          {patient.isStale && <p className="bad-text">{t('patient.hisDown')}</p>}
+          {!patient.showsDetails && <p className="hint">{t('desk.withheld')}</p>}
+          {change !== undefined && (
+            <Confirmation key={patient.ref} callId={callId} patient={patient} change={change} close={close} />
+          )}
+          {change === undefined && moved === undefined && (view.canBook || view.canCancel) && (
+            <ul className="desk-appointments" aria-label={t('patient.appointments')} tabIndex={0}>
+              {patient.appointments.length === 0 && <li className="hint">{t('desk.noAppointments')}</li>}
+              {patient.appointments.map((visit) => (
+                <li key={visit.ref}>
+                  <VisitText visit={visit} hasClash={listClashes(visit, patient.appointments).length > 0} />
+                  {view.canBook && view.canCancel && !visit.doubt && (
+                    <SmallButton onClick={() => begin(undefined, visit)}>{t('desk.move')}</SmallButton>
+                  )}
+                  {view.canCancel && !visit.doubt && (
+                    <SmallButton onClick={() => begin({ kind: 'cancel', visit })}>
+                      {t('desk.cancel')}
+                    </SmallButton>
+                  )}
+                </li>
+              ))}
+            </ul>
+          )}
+          {change === undefined && moved !== undefined && (
+            <Flex justify="space-between" gap={8}>
+              <b>{t('desk.moving', { time: timeOf(moved) })}</b>
+              <SmallButton onClick={() => setMoved(undefined)}>{t('desk.back')}</SmallButton>
+            </Flex>
+          )}
+        </>
       )}
       {view.canBook && (
         <SlotFinder
@@ -244,7 +300,8 @@ export function BookingStep({ view, ...step }: StepProps & { readonly view: Desk
           callId={callId}
           patient={patient}
           moved={moved}
-          isHidden={change !== undefined}
+          isFocused={isFocused}
+          isHidden={change !== undefined || isAsking}
           choose={(visit) => begin({ kind: moved === undefined ? 'book' : 'move', visit, moved }, moved)}
         />
       )}

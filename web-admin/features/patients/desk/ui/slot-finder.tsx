@@ -1,4 +1,4 @@
-/** One box that finds free slots by department, complaint, doctor and day, and the list of them. */
+/** One box that finds free slots by department, complaint, doctor and day, and the week that shows them. */
 import { useQuery } from '@tanstack/react-query';
 import { Flex, Input, type InputRef } from 'antd';
 import {
@@ -24,6 +24,7 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { useSuggestion } from '../../specialties/ui/suggestion.tsx';
 import { parseSearch } from '../model/typed-search.ts';
+import { inWeekOrder, SlotWeek, WEEK_DAYS } from './slot-week.tsx';
 import { listClashes, useVisitTime, VisitText } from './visit-text.tsx';
 import { useFirstField } from './type-ahead.tsx';
 
@@ -35,7 +36,10 @@ export const Suggested = createContext<SpecialtySuggestion | undefined>(undefine
 
 interface SlotFinderProps {
   readonly callId: string;
-  readonly patient: DeskPatient;
+  /** Null before the identity check, which only a booking needs. */
+  readonly patient: DeskPatient | null;
+  /** False while the desk has opened by itself, when it must not take the keyboard. */
+  readonly isFocused: boolean;
   /** The appointment that is being moved, whose department is searched. */
   readonly moved: Visit | undefined;
   /** While hidden, it keeps its search, so that it can offer the alternatives to a slot that was refused. */
@@ -87,45 +91,16 @@ function useSearch(typed: string, moved: Visit | undefined) {
   return { words, day: day ?? suggestedDay, clinics: [...named, ...guided].slice(0, CLINICS_SHOWN) };
 }
 
-interface SlotListProps {
-  readonly id: string;
-  readonly slots: readonly Visit[];
-  readonly active: number;
-  readonly hasClash: (slot: Visit) => boolean;
-  readonly choose: (slot: Visit) => void;
-}
-
-function SlotList({ id, slots, active, hasClash, choose }: SlotListProps): ReactNode {
-  const { t } = useTranslator();
-  useEffect(() => {
-    document.getElementById(`${id}-${String(active)}`)?.scrollIntoView({ block: 'nearest' });
-  }, [id, active]);
-  return (
-    <ul id={id} className="desk-slots" role="listbox" aria-label={t('desk.slots')}>
-      {slots.map((slot, index) => (
-        <li
-          key={slot.ref}
-          id={`${id}-${String(index)}`}
-          role="option"
-          aria-selected={index === active}
-          onClick={() => choose(slot)}
-        >
-          <VisitText visit={slot} hasClash={hasClash(slot)} />
-        </li>
-      ))}
-    </ul>
-  );
-}
-
 /** What the agent has changed with the keys or the mouse since the last typed character. */
 interface Choice {
-  readonly clinic?: Clinic;
-  readonly fromWallMs?: number;
+  readonly clinic?: Clinic | undefined;
+  readonly fromWallMs?: number | undefined;
   readonly isNextPage?: true;
   readonly index?: number;
 }
 
-export function SlotFinder({ callId, patient, moved, isHidden, choose }: SlotFinderProps): ReactNode {
+export function SlotFinder(props: SlotFinderProps): ReactNode {
+  const { callId, patient, moved, isFocused, isHidden, choose } = props;
   const { t, date } = useTranslator();
   const { zone } = useSite().settings;
   const timeOf = useVisitTime();
@@ -146,28 +121,34 @@ export function SlotFinder({ callId, patient, moved, isHidden, choose }: SlotFin
   const query = useApi('POST /api/calls/:callId/desk/slots', {
     params: { callId },
     body: {
-      ...(clinic && { departmentCode: clinic.department.code }),
+      isWeek: true,
+      ...(clinic && clinic.department.code !== '' && { departmentCode: clinic.department.code }),
       ...(clinic?.doctor !== undefined && { doctor: clinic.doctor }),
-      ...(fromWallMs !== undefined && { fromWallMs }),
+      ...(fromWallMs !== undefined && fromWallMs > startOf(date(nodeNowMs())) && { fromWallMs }),
       ...(choice.isNextPage && { isNextPage: true }),
-      ...(moved && { moved: { patientRef: patient.ref, appointmentRef: moved.ref } }),
+      ...(moved && patient && { moved: { patientRef: patient.ref, appointmentRef: moved.ref } }),
     },
     enabled: !hasNoClinic,
   });
-  const slots = hasNoClinic ? [] : (query.data?.slots ?? []);
+  const found = hasNoClinic ? [] : (query.data?.slots ?? []);
+  const slots = inWeekOrder(found, date);
+  const lastWallMs = found.at(-1)?.startWallMs ?? 0;
   const active = Math.min(index, slots.length - 1);
+  const slot = slots[active];
+  const today = date(nodeNowMs());
+  const firstDay = date(Math.max(fromWallMs ?? 0, nodeNowMs()));
+  const hasClash = (one: Visit): boolean => listClashes(one, patient?.appointments ?? [], moved).length > 0;
+  const showFrom = (first: string): void =>
+    setChoice({ clinic, fromWallMs: startOf(first > today ? first : today) });
   useEffect(() => {
-    if (!isHidden) box.current?.focus();
-  }, [isHidden, choice]);
+    if (isFocused && !isHidden) box.current?.focus();
+  }, [isFocused, isHidden, choice]);
   const press = (event: KeyboardEvent): void => {
-    const slot = slots[active];
-    const shownDay = date(slot?.startWallMs ?? fromWallMs ?? nodeNowMs());
     const action = {
       ArrowDown: () => setChoice({ ...choice, index: active + 1 }),
       ArrowUp: () => setChoice({ ...choice, index: Math.max(active - 1, 0) }),
-      PageDown: () => setChoice({ ...choice, index: 0, fromWallMs: startOf(addDays(shownDay, 1)) }),
-      PageUp: () =>
-        setChoice({ ...choice, index: 0, fromWallMs: startOf(addDays(date(fromWallMs ?? nodeNowMs()), -1)) }),
+      PageDown: () => showFrom(addDays(slot === undefined ? firstDay : date(slot.startWallMs), 1)),
+      PageUp: () => showFrom(addDays(firstDay, -1)),
       Enter: () => slot && !event.repeat && choose(slot),
     }[event.key];
     // While a Chinese input method is composing, these keys are its own.
@@ -176,29 +157,36 @@ export function SlotFinder({ callId, patient, moved, isHidden, choose }: SlotFin
     action();
   };
   const hint = t(
-    moved === undefined ? 'desk.search' : patient.showsDetails ? 'desk.searchMove' : 'desk.searchDay',
+    moved === undefined
+      ? 'desk.search'
+      : patient?.showsDetails === true
+        ? 'desk.searchMove'
+        : 'desk.searchDay',
   );
   return (
     <div className="desk-finder" hidden={isHidden}>
-      <Input
-        ref={box}
-        autoFocus
-        role="combobox"
-        aria-label={hint}
-        aria-expanded={slots.length > 0}
-        aria-controls={id}
-        aria-activedescendant={active < 0 ? undefined : `${id}-${String(active)}`}
-        placeholder={hint}
-        maxLength={60}
-        autoComplete="off"
-        value={typed}
-        onChange={({ target }) => {
-          setTyped(target.value);
-          setChoice({});
-        }}
-        onKeyDown={press}
-      />
       <Flex wrap gap={4} align="center">
+        <Input
+          ref={box}
+          size="small"
+          autoFocus={isFocused}
+          aria-haspopup="grid"
+          title={t('desk.keys')}
+          role="combobox"
+          aria-label={hint}
+          aria-expanded={slots.length > 0}
+          aria-controls={slot && id}
+          aria-activedescendant={slot && `${id}-active`}
+          placeholder={hint}
+          maxLength={60}
+          autoComplete="off"
+          value={typed}
+          onChange={({ target }) => {
+            setTyped(target.value);
+            setChoice({});
+          }}
+          onKeyDown={press}
+        />
         {clinics.map((one) => (
           <SmallButton
             key={JSON.stringify(one)}
@@ -209,9 +197,15 @@ export function SlotFinder({ callId, patient, moved, isHidden, choose }: SlotFin
             {labelOf(one)}
           </SmallButton>
         ))}
-        {fromWallMs !== undefined && (
-          <span className="hint">{t('desk.from', { time: timeOf({ startWallMs: fromWallMs }) })}</span>
+        {choice.clinic !== undefined && !clinics.some(isChosen) && (
+          <SmallButton onClick={() => setChoice({ fromWallMs })}>{t('desk.allDoctors')}</SmallButton>
         )}
+        <SmallButton disabled={firstDay <= today} onClick={() => showFrom(addDays(firstDay, -WEEK_DAYS))}>
+          {t('desk.earlierWeek')}
+        </SmallButton>
+        <SmallButton onClick={() => showFrom(addDays(firstDay, WEEK_DAYS))}>
+          {t('desk.laterWeek')}
+        </SmallButton>
       </Flex>
       <div className="desk-results" tabIndex={0}>
         {hasNoClinic ? (
@@ -229,27 +223,31 @@ export function SlotFinder({ callId, patient, moved, isHidden, choose }: SlotFin
           <QueryResult query={query} isEmpty={() => slots.length === 0} emptyText={t('desk.noSlots')}>
             {({ hasMore }) => (
               <>
-                <SlotList
+                <SlotWeek
                   id={id}
+                  firstDay={firstDay}
                   slots={slots}
-                  active={active}
-                  hasClash={(slot) => listClashes(slot, patient.appointments, moved).length > 0}
+                  active={slot}
+                  knownUntilWallMs={hasMore ? lastWallMs : Infinity}
+                  hasClash={hasClash}
                   choose={choose}
+                  showDoctor={({ department: name, departmentCode, doctor }) => {
+                    const code = departmentCode ?? clinic?.department.code ?? '';
+                    setChoice({
+                      fromWallMs,
+                      clinic: { department: { code, name }, ...(doctor && { doctor }) },
+                    });
+                  }}
                 />
                 {hasMore && (
                   <SmallButton
                     type="link"
                     onClick={() => {
-                      const [first = 0, last = 0] = [slots[0]?.startWallMs, slots.at(-1)?.startWallMs];
-                      setChoice({
-                        ...choice,
-                        index: 0,
-                        fromWallMs: Math.max(last, first + 1),
-                        isNextPage: true,
-                      });
+                      const next = Math.max(lastWallMs, (found[0]?.startWallMs ?? 0) + 1);
+                      setChoice({ ...choice, index: 0, fromWallMs: next, isNextPage: true });
                     }}
                   >
-                    {t('desk.later')}
+                    {t('desk.later', { time: timeOf({ startWallMs: lastWallMs }) })}
                   </SmallButton>
                 )}
               </>
@@ -257,7 +255,12 @@ export function SlotFinder({ callId, patient, moved, isHidden, choose }: SlotFin
           </QueryResult>
         )}
       </div>
-      <p className="hint desk-keys">{t('desk.keys')}</p>
+      {slot && (
+        <p className="desk-chosen desk-visit">
+          <VisitText visit={slot} hasClash={hasClash(slot)} />
+          <kbd>Enter</kbd>
+        </p>
+      )}
     </div>
   );
 }

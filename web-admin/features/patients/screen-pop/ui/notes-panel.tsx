@@ -77,6 +77,7 @@ function NoteForm({ Suggestion, draft, isCurrent, change, setFocused }: NoteForm
       {isCurrent ? null : <b>{earlierTitle}</b>}
       <Input.TextArea
         aria-label={isCurrent ? t('callNote.title') : earlierTitle}
+        rows={3}
         maxLength={NOTE_LENGTH_MAX}
         readOnly={isBusy}
         placeholder={t('callNote.help')}
@@ -156,7 +157,7 @@ export function NotesPanel({ Suggestion }: { readonly Suggestion: NoteSuggestion
   );
   const forms = callId === undefined ? earlier : [current ?? { ...blank, callId }, ...earlier];
   return (
-    <WorkspacePanel title={t('callNote.title')} keys="Alt+N" isHidden={forms.length === 0}>
+    <WorkspacePanel title={t('callNote.title')} keys="Alt+N" isCompact isHidden={forms.length === 0}>
       <div className="call-notes">
         {forms.map((draft, index) => (
           <NoteForm

@@ -71,7 +71,7 @@ export function TranscriptPanel(): ReactNode {
       </WorkspacePanel>
     );
   return (
-    <WorkspacePanel title={t('transcript.title')} keys="Alt+L" grow={1.5} isHidden={isHidden}>
+    <WorkspacePanel title={t('transcript.title')} keys="Alt+L" isHidden={isHidden}>
       {lines.length > 0 ? (
         <Lines key={callId} lines={lines} />
       ) : (
