@@ -32,7 +32,14 @@ const LINE_FAULTS = [
   'sessionLost',
   'mediaTimeout',
 ] as const;
-const AUDIO_FAULTS = ['noAudio', 'audioRejected', 'audioStopped', 'packetLoss', 'jitter', 'delay'] as const;
+export const AUDIO_FAULTS = [
+  'noAudio',
+  'audioRejected',
+  'audioStopped',
+  'packetLoss',
+  'jitter',
+  'delay',
+] as const;
 /** The line works, and the other party did not take the call. */
 export const CALLEE_RESULTS = ['busy', 'noAnswer', 'declined'] as const;
 
@@ -54,6 +61,8 @@ export interface Refusal {
   readonly wasAuthenticated?: boolean | undefined;
   /** Whether our own SIP engine generated the response, because the request could not be delivered. */
   readonly isLocal?: boolean | undefined;
+  /** Whether the callee's phone had rung. Some carriers end an unanswered call with 408. */
+  readonly hasRung?: boolean | undefined;
   /** Whether the call was placed for an external caller. */
   readonly isForwarded?: boolean | undefined;
   /** Undefined if the trunk does not register. */
@@ -148,7 +157,7 @@ export function diagnoseRefusal(refusal: Refusal): Diagnosis {
   if (isLocal === true && status !== 480) return 'unreachable';
   const found = method === 'INVITE' ? diagnoseInvite(refusal) : diagnoseRegistration(refusal);
   if (found !== undefined) return found === 'callerId' && isForwarded === true ? 'forwardedCallerId' : found;
-  if (status === 408) return 'unreachable';
+  if (status === 408) return refusal.hasRung === true ? 'noAnswer' : 'unreachable';
   return status >= 500 && status < 600 ? 'carrierFault' : 'rejected';
 }
 

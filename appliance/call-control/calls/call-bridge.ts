@@ -203,7 +203,7 @@ export class CallBridge {
         this.#sendElsewhere(error);
         const isQueued = this.#call.state().queuePosition !== undefined && !isUrgent(this.#call.state());
         if (isQueued && isRelayUnavailable(error)) await this.#options.clock.sleep(NEXT_SEAT_DELAY_MS);
-        this.#call.apply({ kind: 'legFailed', legId, status: statusOf(error) });
+        this.#call.apply({ kind: 'legFailed', legId, status: statusOf(error), isUnsent: true });
       } else if (ringing[legId] !== undefined) {
         this.#directMediaLegs.add(legId);
         signalling.call({ ...rest, legId, sdp: caller.sdp });

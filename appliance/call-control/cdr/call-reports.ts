@@ -146,12 +146,12 @@ export class CallReports {
   #onFailed(call: CallState, { legId, status, refusal }: LegFailed): void {
     const leg = call.ringing[legId];
     if (leg === undefined || findTieNodeId(leg.target) !== undefined) return;
-    const { target, offerId } = leg;
+    const { target, offerId, hasRung } = leg;
     if (target.kind === 'trunk') {
       const [trunkId = ''] = target.trunkIds;
       const isForwarded = call.caller.party.kind === 'trunk';
       const registrations = this.#options.registrar.list();
-      this.#add(call, describeRefusal(trunkId, { ...refusal, status, isForwarded }, registrations));
+      this.#add(call, describeRefusal(trunkId, { ...refusal, status, isForwarded, hasRung }, registrations));
       return;
     }
     const diagnosis = diagnosePhoneRefusal(status);
@@ -162,7 +162,9 @@ export class CallReports {
 
   #add({ callId }: CallState, finding: Finding): void {
     const findings = this.#open.get(callId)?.findings;
-    if (findings !== undefined && findings.size < FINDINGS_MAX)
-      findings.set(JSON.stringify(finding), finding);
+    const key = JSON.stringify(finding);
+    // The last finding is the result of a call that was not connected, so a repeated one moves to the end.
+    findings?.delete(key);
+    if (findings !== undefined && findings.size < FINDINGS_MAX) findings.set(key, finding);
   }
 }

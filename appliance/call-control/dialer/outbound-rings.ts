@@ -6,6 +6,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { OutboundCall, OutboundReport } from '#cluster/contracts/dialer.js';
 import type { Finding } from '#cluster/schema/call-report.js';
+import { isFault } from '#cluster/schema/diagnosis.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { LegOwner, LegRouter } from '../calls/leg-router.js';
 import type { CallState, CallStep, EndReason } from '../calls/model/call-types.js';
@@ -51,17 +52,16 @@ interface Ring {
   readonly state: CallState;
   readonly finish: (unanswered: Unanswered | undefined) => void;
   isSent: boolean;
+  hasRung?: true;
 }
 
 const RING_MS = 45_000;
-const BUSY = [486, 600, 603];
-const NO_ANSWER = [480, 487];
-const NO_SUCH_NUMBER = [404, 410, 484, 604];
 
-function describeStatus(status: number): Unanswered {
-  if (BUSY.includes(status)) return { outcome: 'busy', isFault: false };
-  if (NO_ANSWER.includes(status)) return { outcome: 'noAnswer', isFault: false };
-  return { outcome: 'failed', problem: `SIP ${String(status)}`, isFault: !NO_SUCH_NUMBER.includes(status) };
+/** A fault of the line does not use up one of the patient's attempts, whichever status the carrier gives it. */
+function describeFailure({ diagnosis, status }: Finding): Unanswered {
+  if (diagnosis === 'noAnswer') return { outcome: 'noAnswer', isFault: false };
+  if (!isFault(diagnosis)) return { outcome: 'busy', isFault: false };
+  return { outcome: 'failed', problem: `SIP ${String(status)}`, isFault: diagnosis !== 'number' };
 }
 
 function mediaLegOf({ mediaCallId, caller, homeNodeId }: CallState): MediaLeg {
@@ -116,12 +116,13 @@ export class OutboundRings implements LegOwner {
     const ring = this.#rings.get(event.legId);
     if (ring === undefined) return;
     if (event.kind === 'answered') void this.#guard(ring, () => this.#connect(ring, event.sdp));
+    else if (event.kind === 'ringing') ring.hasRung = true;
     else if (event.kind === 'ended') this.#drop(ring, { outcome: 'hungUp', isFault: false }, 'abandoned');
     else if (event.kind === 'failed') {
-      const result = describeStatus(event.status);
-      const { outcome } = result;
-      const refusal = { ...event.refusal, status: event.status };
+      const refusal = { ...event.refusal, status: event.status, hasRung: ring.hasRung };
       const finding = describeRefusal(ring.destination.trunkId, refusal, this.#options.registrar.list());
+      const result = describeFailure(finding);
+      const { outcome } = result;
       this.#drop(ring, result, outcome === 'busy' || outcome === 'noAnswer' ? outcome : 'refused', finding);
     }
   }

@@ -38,7 +38,7 @@ export interface CallFilter {
   readonly handlers?: CallHandlers;
   readonly isEmergency?: boolean;
   readonly isOpen?: boolean;
-  /** An end reason, or `fault` for the calls whose report names one. */
+  /** A diagnosis or else an end reason, or `fault` for the calls whose report names one. */
   readonly outcome?: string;
   /** Whether the MOS is known to be poor. */
   readonly isPoorQuality?: boolean;
@@ -59,6 +59,8 @@ export interface Cdr extends Omit<OpenedCall, keyof CallAttributes | 'direction'
   readonly waitedMs: number | null;
   readonly talkedMs: number | null;
   readonly endReason: string | null;
+  /** Why the call was not connected. As the call's result, it takes the place of `endReason` (call-diagnosis.ts). */
+  readonly diagnosis?: string;
   readonly mos: number | null;
   readonly disposition: string | null;
 }

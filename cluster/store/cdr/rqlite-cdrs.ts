@@ -20,6 +20,7 @@ import { SCAN_DEADLINE_MS } from '../query-batcher.js';
 import { ofCall, readHistory, type HistoryQuery } from '../archive/history.js';
 import type { ResultRow, ResultRows } from '../result-rows.js';
 import type { TableRow } from '../table-rows.js';
+import { CALL_DIAGNOSIS } from './call-diagnosis.js';
 import { endingIn, endingLookups, partyHashes, decryptForDisplay } from './call-numbers.js';
 
 export interface RqliteCdrsOptions {
@@ -40,7 +41,8 @@ function checkLimit(limit: number): void {
 const ESTIMATED_ENDS = ['processDied', 'siteLost', 'notRecorded'];
 
 const CALLS = `SELECT *, (SELECT json_extract(detail, '$.number') FROM call_steps
-  WHERE call_id = calls.call_id AND kind = 'diverted') AS diverted_from /* string | null */ FROM calls`;
+  WHERE call_id = calls.call_id AND kind = 'diverted') AS diverted_from /* string | null */,
+  ${CALL_DIAGNOSIS} AS diagnosis /* string | null */ FROM calls` as const;
 const TRIGGERS = `SELECT trigger_log.*, calls.dialled, calls.caller, calls.opened_wall_ms
   FROM trigger_log JOIN calls USING (call_id)`;
 
@@ -82,7 +84,10 @@ const HAS_FAULT: Condition = [
 
 function ofOutcome({ outcome, isPoorQuality }: CallFilter): readonly Condition[] {
   const conditions: Condition[] = [];
-  if (outcome !== undefined) conditions.push(outcome === 'fault' ? HAS_FAULT : ['end_reason = ?', outcome]);
+  if (outcome !== undefined)
+    conditions.push(
+      outcome === 'fault' ? HAS_FAULT : [`COALESCE(${CALL_DIAGNOSIS}, end_reason) = ?`, outcome],
+    );
   if (isPoorQuality !== undefined)
     conditions.push(['COALESCE(mos < ?, 0) = ?', POOR_MOS, Number(isPoorQuality)]);
   return conditions;
@@ -176,6 +181,7 @@ function callOf(row: CallRow, dataKey: DataKeyPort): Cdr {
     seat: row.seat,
     agent: row.agent,
     endReason: row.end_reason,
+    ...(row.diagnosis !== null && { diagnosis: row.diagnosis }),
     mos: row.mos,
     recording: row.recording === null ? null : row.recording === 1,
     disposition: row.disposition,

@@ -11,7 +11,7 @@ import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
-import { planContacts } from '#test/support/panel/contact-records.js';
+import { planContacts, planFailedCall } from '#test/support/panel/contact-records.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { TracedNode } from '#test/support/sip/traced-node.js';
 import { readPcap } from '#test/support/sip/tshark.js';
@@ -74,9 +74,9 @@ spec('the contact history', { deadlineMs: 120_000 }, (it) => {
       'Queued',
       '4 / 5',
       'Hidden notes: 1',
-      'No tickets',
       '010****1234',
     );
+    await page.getByRole('region', { name: 'Tickets' }).waitFor({ state: 'hidden' });
     const [a, b] = [new TracedNode('a', store, new RealClock()), new TracedNode('b', store, new RealClock())];
     a.play('call-0', ['in INVITE', 'out 200 OK', 'out 200 OK', 'in ACK']);
     a.play('call-1', ['out INVITE', 'in 486 Busy Here']);
@@ -95,7 +95,8 @@ spec('the contact history', { deadlineMs: 120_000 }, (it) => {
       'call-0 call-0 call-0 call-0 call-1 call-1 call-0',
     );
     await page.getByRole('row', { name: 'Chat' }).getByRole('link').click();
-    await inspect('contact-chat', '报告出来了吗', 'Not rated');
+    await inspect('contact-chat', '报告出来了吗');
+    await page.getByRole('region', { name: /survey|rating/i }).waitFor({ state: 'hidden' });
     await page.getByRole('link', { name: 'Back to the history' }).click();
     assert.is(await page.getByRole('textbox', { name: 'Number' }).inputValue(), '13800130901');
     assert.equal(pages.errors, []);
@@ -124,6 +125,13 @@ spec('the contact history', { deadlineMs: 120_000 }, (it) => {
     );
     for (const node of ['', 'b ', 'd '])
       panel.answers.set(`${node}deviceStatus`, { version: 1, contacts: {}, channels: {} });
+    await store.execute(planFailedCall('dead', Date.now() - 60_000, 'noAnswer', 'unreachable'), DEADLINE_MS);
+    await pages.goTo('contacts');
+    await page.getByRole('row', { name: '运营商无响应' }).getByRole('link').click();
+    await page.getByText('呼叫未接通：运营商无响应。').waitFor();
+    await page.getByRole('region', { name: /同一号码/ }).waitFor({ state: 'hidden' });
+    assert.not.match(await page.getByRole('main').innerText(), '无人接听');
+    await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/contact-dead-trunk.png') });
     await pages.goTo('contacts/call');
     await page.getByText('运营商拒绝了转接呼叫的主叫号码').waitFor();
     await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/contact-diagnosis.png') });

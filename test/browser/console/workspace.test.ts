@@ -295,6 +295,21 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
     await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/workspace-idle.png') });
   });
 
+  it('says why a dialled call has failed, but not after the next contact', async () => {
+    const { page } = pages;
+    const failed = { endedWallMs: Date.now(), endReason: 'noAnswer', diagnosis: 'unreachable' };
+    await page.route('**/api/seat/dialled', (route) => route.fulfill({ json: { call: failed } }));
+    await show({});
+    await see('.my-call :text("呼叫未接通：运营商无响应")');
+    await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/workspace-dial-failed.png') });
+    const asked = page.waitForResponse('**/api/seat/dialled');
+    await show({ stateSinceWallMs: failed.endedWallMs + 60_000 });
+    await asked;
+    await see('.my-call :text("暂无来电")');
+    assert.not.match(await page.locator('.my-call').innerText(), '未接通');
+    await page.unroute('**/api/seat/dialled');
+  });
+
   it("asks for the agent's own view of the site only while it is open", async () => {
     const until = (url: string) =>
       waitFor(url, async () => (await pages.page.evaluate('globalThis.streamUrl')) === url);

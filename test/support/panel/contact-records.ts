@@ -85,3 +85,24 @@ export function planContacts(nowWallMs: number): Statement[] {
     ],
   ];
 }
+
+/** A call that agent 1001 has dialled, and that ended unanswered with these findings. */
+export function planFailedCall(
+  id: string,
+  wallMs: number,
+  reason: string,
+  ...diagnoses: string[]
+): Statement[] {
+  const findings = diagnoses.map((diagnosis) => ({ isCaller: false, trunk: 'main', diagnosis }));
+  const detail = JSON.stringify({ reason, ...detailOfReport({ findings, legs: [] }) });
+  return [
+    planCall(id, '13700000001', 'reception', wallMs)[0]!,
+    [
+      `UPDATE calls SET direction = 'outbound', answered_wall_ms = NULL, talked_ms = NULL, end_reason = ?,
+        ended_wall_ms = opened_wall_ms + 32000, waited_ms = 32000 WHERE call_id = ?`,
+      reason,
+      id,
+    ],
+    ["INSERT INTO call_steps VALUES (?, 99, ?, 'ended', 'a', ?)", id, wallMs + 32_000, detail],
+  ];
+}

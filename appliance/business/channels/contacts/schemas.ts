@@ -26,6 +26,12 @@ export const ContactSummary = Type.Object({
     Type.Enum(['waitedMs', 'talkedMs'], { description: 'The duration whose end a failure has hidden.' }),
   ),
   endReason: nullable(Type.String({ description: 'Null while the contact is in progress.' })),
+  diagnosis: Type.Optional(
+    Type.String({
+      description:
+        'Why the call was not connected, such as unreachable. It is then the result, not endReason.',
+    }),
+  ),
   disposition: nullable(Type.String()),
 });
 export type ContactSummary = Static<typeof ContactSummary>;

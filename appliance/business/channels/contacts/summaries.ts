@@ -24,6 +24,7 @@ export function summariseCall(call: Cdr): ContactSummary {
     talkedMs: call.talkedMs,
     estimated: call.isEndEstimated ? lastPhase : null,
     endReason: call.endedWallMs === null ? null : (call.endReason ?? ''),
+    ...(call.diagnosis !== undefined && { diagnosis: call.diagnosis }),
     disposition: call.disposition,
   };
 }

@@ -118,7 +118,7 @@ export class SelfService {
     const { callId } = params;
     return this.#forPatient('reports', params, UNAVAILABLE, async (patient, deadline) => {
       const found = await this.#reports.list(patient, deadline.less(STORE_RESERVE_MS));
-      const { reports: all, isStale, isPartial } = found;
+      const { reports: all, isStale, isPartial, releasesNone } = found;
       if (all.length === 0 && !this.#isComplete('reports', found)) return UNAVAILABLE;
       const way = all.some(({ released }) => released !== undefined) ? channel : undefined;
       const link = way === 'chat' ? (await this.#reports.createLink(callId, patient))?.link : undefined;
@@ -127,7 +127,7 @@ export class SelfService {
         ...named,
         isOnline: released !== undefined && (isLinkSent || link !== undefined),
       }));
-      return { outcome: 'ok', reports, link, isLinkSent, isStale, isPartial } as const;
+      return { outcome: 'ok', reports, link, isLinkSent, isStale, isPartial, releasesNone } as const;
     });
   }
 

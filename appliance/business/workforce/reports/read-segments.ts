@@ -1,4 +1,5 @@
 /** Derives the segments of the contacts that began in one quarter hour from the tables of the other features. */
+import { CALL_DIAGNOSIS } from '#cluster/store/cdr/call-diagnosis.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { PARTY, decryptParty } from '#cluster/store/cdr/call-numbers.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
@@ -32,7 +33,7 @@ const IS_OTHER_CALL = `NOT EXISTS (SELECT 1 FROM call_steps WHERE call_id = earl
 const CALLS =
   `SELECT call_id AS callId, direction, department, agent, is_emergency AS isEmergency, mos, disposition,
     opened_wall_ms AS openedWallMs, answered_wall_ms AS answeredWallMs,
-    ended_wall_ms AS endedWallMs /* number */, end_reason AS endReason /* string */,
+    ended_wall_ms AS endedWallMs /* number */, COALESCE(${CALL_DIAGNOSIS}, end_reason) AS endReason /* string */,
     (SELECT json_group_array(json_array(${STEP})) FROM (${STEPS})) AS steps /* string */,
     (SELECT json_group_array(json_array(agent, to_wall_ms - from_wall_ms)) FROM agent_states
       WHERE call_id = calls.call_id) AS wrapUps /* string */,

@@ -157,7 +157,7 @@ export function applyToRinging(draft: CallDraft, event: RingingEvent): void {
     if (event.kind === 'legAnswered') draft.do({ kind: 'endLeg', legId: event.legId });
   } else if (event.kind === 'legRinging') hasRung(draft, leg, event.early);
   else if (event.kind === 'legAnswered') answered(draft, leg, event.sdp);
-  else failed(draft, leg, event.status);
+  else failed(draft, leg, event.status, event.isUnsent);
 }
 
 function hasRung(draft: CallDraft, leg: RingingLeg, early: EarlyMedia | undefined): void {
@@ -209,7 +209,7 @@ function answered(draft: CallDraft, { legId, target, offerId }: RingingLeg, sdp:
   if (!isClaimed) join(draft, leg);
 }
 
-export function failed(draft: CallDraft, leg: RingingLeg, answered: number): void {
+export function failed(draft: CallDraft, leg: RingingLeg, answered: number, isUnsent = false): void {
   const { target, offerId, legId } = leg;
   const { callback } = draft.state;
   draft.forget(legId);
@@ -232,7 +232,9 @@ export function failed(draft: CallDraft, leg: RingingLeg, answered: number): voi
     return;
   } else if (draft.state.queuePosition !== undefined && findTieNodeId(target) === undefined)
     draft.do({ kind: 'externalFailed' });
-  endIfNoTargets(draft, reasonOf(status), status);
+  // An incoming call stays refused, because the carrier then offers it to the other node.
+  const isOwnFault = isUnsent && draft.state.direction !== 'inbound';
+  endIfNoTargets(draft, isOwnFault ? 'mediaFailed' : reasonOf(status), status);
 }
 
 export function redirected(draft: CallDraft, event: Extract<CallEvent, { kind: 'legRedirected' }>): void {

@@ -501,7 +501,13 @@ export type CallEvent =
   | { readonly kind: 'legRinging'; readonly legId: string; readonly early?: EarlyMedia }
   | { readonly kind: 'legAnswered'; readonly legId: string; readonly sdp: string }
   /** @property status SIP status code; 408 if there was no response. */
-  | { readonly kind: 'legFailed'; readonly legId: string; readonly status: number }
+  | {
+      readonly kind: 'legFailed';
+      readonly legId: string;
+      readonly status: number;
+      /** Wardline could not set up the audio, so no INVITE was sent. */
+      readonly isUnsent?: true;
+    }
   | { readonly kind: 'legRedirected'; readonly legId: string; readonly redirect: TrunkRedirect }
   /** Another seat takes the ringing call. Its leg is answered and has media in another session. */
   | { readonly kind: 'pickedUp'; readonly leg: Leg }

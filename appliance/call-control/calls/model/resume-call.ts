@@ -40,7 +40,7 @@ function resumeWaiting(draft: CallDraft, ringing: CallState['ringing']): void {
     }
     if (isUrgent(draft.state) && requeue(draft)) return;
     if (!caller.isAnswered) draft.do({ kind: 'refuseCaller', status: 480 });
-    draft.end('noAnswer', caller.isAnswered ? undefined : caller.legId);
+    draft.end('internalError', caller.isAnswered ? undefined : caller.legId);
     return;
   }
   if (queuePosition !== undefined) draft.do({ kind: 'enqueue', queuePosition });

@@ -132,6 +132,10 @@ export const TEMPLATES = {
     zh: '已出但不能在线查看的报告，请及时联系开单医生或到医院领取。',
     en: 'For a report that is ready but not online, please contact your doctor or collect it promptly.',
   },
+  reportToCollect: {
+    zh: '已出的报告，请到医院领取。',
+    en: 'You can collect finished reports at the hospital.',
+  },
   reportsIncomplete: {
     zh: '可能还有报告不能在线查询。如需查询，可以转人工。',
     en: 'You may have other reports that are not available online. You can ask for an agent.',

@@ -118,6 +118,19 @@ spec('automated calls', (it) => {
     assert.equal(site.outcomes, ['answered', 'hungUp']);
   });
 
+  it("blames the line for a carrier's congestion whatever its status, and the callee for a 408 after ringing", async () => {
+    const site = new Site();
+    site.add(2);
+    await site.clock.advance(POLL_MS + 1000);
+    const { sip } = site.node.control;
+    const [congested, rung] = site.invited as [string, string];
+    sip.onLeg({ kind: 'failed', legId: congested, status: 480, refusal: { text: 'Q.850;cause=34' } });
+    sip.onLeg({ kind: 'ringing', legId: rung });
+    sip.onLeg({ kind: 'failed', legId: rung, status: 408 });
+    await site.clock.advance(POLL_MS);
+    assert.equal(site.outcomes, ['failed SIP 480', 'noAnswer']);
+  });
+
   it('sends one INVITE for each call, writes its CDR, and dials no number that is barred', async () => {
     const site = new Site();
     for (const number of ['120', '0012025550100', MAIN]) site.add(1, { number });

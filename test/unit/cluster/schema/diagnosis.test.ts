@@ -47,6 +47,8 @@ const CONSTRUCTED: readonly Sample[] = [
   ['503 Service Unavailable', 'carrierFault'],
   ['503 Service Unavailable', 'unreachable', { isLocal: true }],
   ['408', 'unreachable'],
+  ['408', 'noAnswer', { hasRung: true }],
+  ['408', 'unreachable', { hasRung: true, isLocal: true }],
   ['488 Not Acceptable Here', 'codec'],
   ['420 Bad Extension', 'rejected'],
 ];

@@ -162,7 +162,6 @@ export const messages = {
   'audit.surveySettingsSaved': { en: 'Saved the survey settings', zh: '保存满意度调查设置' },
   'audit.surveyResponsesRead': { en: 'Read survey responses', zh: '查看评价明细' },
   'surveys.ofContact': { en: 'Survey', zh: '满意度评价' },
-  'surveys.notRated': { en: 'Not rated', zh: '未评价' },
 } satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {

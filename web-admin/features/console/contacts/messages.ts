@@ -22,7 +22,6 @@ export const messages = {
     zh: '当前角色可查看通话；在线咨询和短信仅坐席主管和值班主任可见。',
   },
   'contacts.related': { en: 'Latest contacts of the same number or patient', zh: '同一号码或患者的最近联络' },
-  'contacts.noRelated': { en: 'No other contacts', zh: '没有其他联络' },
   'contacts.missing': {
     en: 'This contact does not exist, has expired, or is outside your departments.',
     zh: '该联络不存在、已过保存期限，或不属于您的科室。',
@@ -40,10 +39,6 @@ export const messages = {
   'contacts.outcome': { en: 'Call result', zh: '通话结果' },
   'contacts.poorQuality': { en: 'Poor audio only', zh: '仅音质差' },
   'contacts.bookings': { en: 'Appointments', zh: '预约办理' },
-  'contacts.noBookings': {
-    en: 'No appointment changes on record. They are kept for 30 days.',
-    zh: '没有预约办理记录。此类记录保留 30 天。',
-  },
   'contacts.visitsHidden': {
     en: 'Supervisors also see the time and the clinic.',
     zh: '就诊时间和科室仅主管可见。',

@@ -264,7 +264,6 @@ export const messages = {
   'refusal.searchLimit': { en: 'The search limit was reached', zh: '查找次数已达上限' },
   'refusal.noPatient': { en: 'No patient was found', zh: '未找到患者' },
   'callNote.ofContact': { en: 'Notes', zh: '通话小结' },
-  'callNote.noneOfContact': { en: 'No notes', zh: '没有小结' },
   'callNote.withheld': {
     en: 'Hidden notes: {count}. Notes are patient data, and are shown while you are on a call with this caller, or to the department’s supervisor under a standing grant.',
     zh: '有 {count} 条小结未显示。小结属于患者数据，仅在您接听该来电人的电话时可见；本科室的坐席主管凭长期授权也可查看。',

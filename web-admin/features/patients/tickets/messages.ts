@@ -173,7 +173,6 @@ export const messages = {
   'tickets.awaitsCall': { en: 'Resolved: call the patient, then close it', zh: '已办结，回访后关闭' },
   'tickets.dialling': { en: 'Calling from your desk phone', zh: '正在通过您的话机呼叫' },
   'tickets.noSeat': { en: 'Log in at a phone in the workspace first.', zh: '请先在工作台签入话机。' },
-  'tickets.noneOfContact': { en: 'No tickets in your departments', zh: '您的科室没有相关工单' },
 
   'todo.ownTickets': { en: 'Tickets assigned to you', zh: '分配给我的工单' },
   'todo.overdueTickets': { en: 'Overdue tickets', zh: '已超时的工单' },

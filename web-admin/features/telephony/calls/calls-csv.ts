@@ -32,7 +32,7 @@ function columnsIn(zone: string): readonly Column<Cdr>[] {
     ['Agent', ({ agent }) => agent],
     ['Wait time (s)', ({ waitedMs }) => seconds(waitedMs)],
     ['Talk time (s)', ({ talkedMs }) => seconds(talkedMs)],
-    ['Result', ({ endReason }) => endReason],
+    ['Result', ({ diagnosis, endReason }) => diagnosis ?? endReason],
     ['Disposition', ({ disposition }) => disposition],
     ['Diverted from', ({ divertedFrom }) => (divertedFrom === '' ? 'withheld' : divertedFrom)],
     ['End time estimated', ({ isEndEstimated }) => String(isEndEstimated)],

@@ -126,6 +126,7 @@ export const messages = {
   'end.completed': { en: 'Completed', zh: '正常结束' },
   'end.abandoned': { en: 'Abandoned', zh: '主叫放弃' },
   'end.refused': { en: 'Rejected', zh: '呼叫被拒' },
+  'end.declined': { en: 'Declined', zh: '被叫拒接' },
   'end.busy': { en: 'Busy', zh: '占线' },
   'end.noAnswer': { en: 'No answer', zh: '无人接听' },
   'end.selfService': { en: 'Ended in the IVR', zh: 'IVR 中结束' },
@@ -140,7 +141,7 @@ export const messages = {
   'end.notRecorded': { en: 'End not recorded (end time estimated)', zh: '无结束记录（结束时间为估算）' },
 
   'step.adopted': { en: 'Taken over by another process', zh: '由另一进程接管' },
-  'step.notTaken': { en: 'Not answered', zh: '未接听' },
+  'step.notTaken': { en: 'Not connected', zh: '未接通' },
   'step.held': { en: 'Placed on hold', zh: '通话保持' },
   'step.resumed': { en: 'Resumed', zh: '恢复通话' },
   'step.transferRequested': { en: 'Transfer started', zh: '发起转接' },
@@ -213,7 +214,7 @@ export const messages = {
 
   'sipStatus.404': { en: 'Number not found', zh: '空号' },
   'sipStatus.408': { en: 'Request timeout', zh: '请求超时' },
-  'sipStatus.480': { en: 'No answer', zh: '无人接听' },
+  'sipStatus.480': { en: 'No answer, or not reachable', zh: '未接听或无法接通' },
   'sipStatus.486': { en: 'Busy', zh: '占线' },
   'sipStatus.487': { en: 'Cancelled', zh: '已取消' },
   'sipStatus.488': { en: 'No common codec', zh: '编解码不兼容' },

@@ -1,7 +1,9 @@
 /** Routes for CDRs and for commands on active calls. */
 import Type from 'typebox';
+import { ContactSummary } from '#appliance/business/channels/contacts/schemas.js';
 import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
-import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
+import { AGENT_ROLES, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { findVisibleCall, findVisibleCalls } from '#appliance/business/telephony/call-history/index.js';
 import type { ArgsOf, MethodName, ResultOf } from '#cluster/base/contract.js';
@@ -33,6 +35,9 @@ const PAGE_MAX = 1000;
 
 const CALL_ROLES = [...CALL_READERS, 'integration'] as const;
 
+/** Longer than a call can ring over several trunks. */
+const DIALLED_MS = 300_000;
+
 const CdrView = Type.Object({
   callId: Type.String(),
   node: Type.String({ description: 'Node that last handled the call.' }),
@@ -63,6 +68,7 @@ const CdrView = Type.Object({
   seat: nullable(Type.String()),
   agent: nullable(Type.String()),
   endReason: nullable(Type.String()),
+  diagnosis: ContactSummary.properties.diagnosis,
   recording: nullable(Type.Boolean({ description: 'Whether the call is recorded; null if unknown.' })),
   mos: nullable(Type.Number({ description: 'MOS of the worse leg, from 1.0 to 5.0.' })),
   disposition: nullable(Type.String({ description: 'Disposition code entered by the agent.' })),
@@ -249,6 +255,29 @@ export const routes = {
         .type('text/csv; charset=utf-8')
         .header('content-disposition', 'attachment; filename="calls.csv"')
         .send(file);
+    },
+  }),
+  'GET /api/seat/dialled': route({
+    summary:
+      "Get the result of the logged-in agent's latest call, if the agent has dialled it and it was not connected",
+    access: AGENT_ROLES,
+    response: Type.Object({
+      call: nullable(Type.Pick(CdrView, ['endedWallMs', 'endReason', 'diagnosis'])),
+    }),
+    async handle({ live, records, context: { clock }, account }) {
+      const agentId = findAgent(live.directory, account.name)?.id;
+      if (agentId === undefined) return { call: null };
+      const nowWallMs = Math.floor(clock.wallMs());
+      const [call] = await records.findCalls({
+        fromWallMs: nowWallMs - DIALLED_MS,
+        toWallMs: nowWallMs,
+        handlers: { agents: [agentId], seats: [] },
+        limit: 1,
+      });
+      if (call === undefined || call.direction === 'inbound' || call.answeredWallMs !== null)
+        return { call: null };
+      const { endedWallMs, endReason, diagnosis } = call;
+      return { call: { endedWallMs, endReason, ...(diagnosis !== undefined && { diagnosis }) } };
     },
   }),
   'GET /api/calls/:callId': route({

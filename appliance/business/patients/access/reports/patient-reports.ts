@@ -46,6 +46,7 @@ interface OwnReports {
   readonly isStale: boolean;
   /** See `FoundItems`. */
   readonly isPartial: boolean;
+  readonly releasesNone: boolean;
 }
 
 const REPORT_DAYS = 90;
@@ -89,7 +90,12 @@ export class PatientReports {
       isReady: isReady(item),
       released: released?.find(({ id }) => id === item.id),
     }));
-    return { reports, isStale: released === undefined, isPartial: found.isPartial };
+    return {
+      reports,
+      isStale: released === undefined,
+      isPartial: found.isPartial,
+      releasesNone: !releasesAny(rules),
+    };
   }
 
   /** Returns undefined if the hospital releases nothing, or the patient could not get the page's code. */

@@ -287,6 +287,8 @@ export type Result =
       /** The address of the report page, for a chat. A caller gets it by SMS. */
       readonly link?: string | undefined;
       readonly isLinkSent?: boolean;
+      /** The hospital releases no kind of report. */
+      readonly releasesNone?: boolean;
       readonly isStale: boolean;
       readonly isPartial?: boolean;
     }

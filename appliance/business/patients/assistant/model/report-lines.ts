@@ -21,12 +21,15 @@ export function reportLines({
   link,
   isLinkSent = false,
   isPartial = false,
+  releasesNone = false,
 }: Found): readonly Line[] {
+  // Where no report is ever online, a referral to the doctor would sound like bad news to every patient.
+  const offline = line(releasesNone ? 'reportToCollect' : 'reportAtHospital');
   return [
     ...reports.map(describe),
     ...(link === undefined ? [] : [line('reportLink', { link: textValue(link) })]),
     ...(isLinkSent ? [line('reportLinkSent')] : []),
-    ...(reports.some(({ isReady, isOnline }) => isReady && !isOnline) ? [line('reportAtHospital')] : []),
+    ...(reports.some(({ isReady, isOnline }) => isReady && !isOnline) ? [offline] : []),
     ...(isPartial ? [line('reportsIncomplete')] : []),
   ];
 }

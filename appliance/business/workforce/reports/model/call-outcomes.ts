@@ -1,7 +1,7 @@
 /** What became of an incoming call (docs/adr/0138-one-outcome-for-each-call.md). Pure. */
 
 /**
- * The values of `report_segments.outcome` that each outcome counts. Most are end reasons. Any other value is a fault, so
+ * The values of `report_segments.outcome` that each outcome counts. Most are end reasons or diagnoses. Any other value is a fault, so
  * the outcomes add up whatever a later release writes.
  */
 export const STORED_OUTCOMES = {
@@ -13,8 +13,8 @@ export const STORED_OUTCOMES = {
   // Older CDRs do not say whether the IVR had served the caller.
   callsEndedInIvr: ['selfService'],
   callsAfterHours: ['closed'],
-  callsUnanswered: ['unanswered', 'maxWait', 'noAnswer', 'busy', 'closedByOperator'],
-  callsRefused: ['refused'],
+  callsUnanswered: ['unanswered', 'maxWait', 'noAnswer', 'busy', 'declined', 'closedByOperator'],
+  callsRefused: ['refused', 'notAllowed', 'noRoute', 'noCapacity'],
 } as const;
 
 type Listed = keyof typeof STORED_OUTCOMES;

@@ -20,7 +20,6 @@ export default function ContactBookings({ contact: { contactId } }: ContactProps
             </div>
           ))}
           {bookings[0]?.visit === null && <span className="hint">{t('contacts.visitsHidden')}</span>}
-          {bookings.length === 0 && <span className="hint">{t('contacts.noBookings')}</span>}
         </>
       )}
     </QueryResult>

@@ -18,7 +18,7 @@ import { ShortId } from '#web-admin/ui/short-id.tsx';
 
 function Section({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactNode {
   return (
-    <Card size="small" className="gap-below" role="region" aria-label={title} title={title}>
+    <Card size="small" className="gap-below contact-part" role="region" aria-label={title} title={title}>
       <PageGuard>{children}</PageGuard>
     </Card>
   );
@@ -64,17 +64,10 @@ function Parts({ contact, area }: ContactProps & Pick<ContactPart, 'area'>): Rea
 }
 
 function Related({ contact: { contactId } }: ContactProps): ReactNode {
-  const t = useTexts();
   const query = useApi('GET /api/contacts/:contactId/related', { params: { contactId } });
   return (
     <QueryResult query={query}>
-      {({ contacts }) =>
-        contacts.length === 0 ? (
-          <span className="hint">{t('contacts.noRelated')}</span>
-        ) : (
-          <ContactTable contacts={contacts} />
-        )
-      }
+      {({ contacts }) => contacts.length > 0 && <ContactTable contacts={contacts} />}
     </QueryResult>
   );
 }

@@ -4,6 +4,7 @@ import type { ContactSummary } from '#appliance/business/channels/contacts/schem
 import { durationText } from '#cluster/base/formats.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { describeResult } from '../../../telephony/calls/model/describe-report.ts';
 import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { DialledNumber } from '../../../telephony/calls/ui/dialled-number.tsx';
 
@@ -16,7 +17,8 @@ function durationOf(contact: ContactSummary, field: 'waitedMs' | 'talkedMs'): st
 
 /** What the table and a contact's page both show. A fact that does not apply is an empty string. */
 export function useContactFacts(): readonly Fact[] {
-  const { t, word, phone, department, agent } = useTranslator();
+  const translator = useTranslator();
+  const { t, word, phone, department, agent } = translator;
   return [
     [
       t('contacts.channel'),
@@ -39,12 +41,14 @@ export function useContactFacts(): readonly Fact[] {
     [t('contacts.duration'), (one) => durationOf(one, 'talkedMs')],
     [
       t('records.end'),
-      ({ channel, endReason, isPoorQuality }) => (
+      (one) => (
         <span>
-          {endReason === null
+          {one.endReason === null
             ? t('records.open')
-            : word(channel === 'call' ? 'end' : 'conversationEnd', endReason)}{' '}
-          {isPoorQuality && <Tag color="red">{t('callReport.poor')}</Tag>}
+            : one.channel === 'call'
+              ? describeResult(one, translator)
+              : word('conversationEnd', one.endReason)}{' '}
+          {one.isPoorQuality && <Tag color="red">{t('callReport.poor')}</Tag>}
         </span>
       ),
     ],

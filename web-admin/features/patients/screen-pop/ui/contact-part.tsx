@@ -21,7 +21,6 @@ export default function ContactNotes({ contact: { contactId } }: ContactProps): 
             </div>
           ))}
           {withheld > 0 && <span className="hint">{t('callNote.withheld', { count: withheld })}</span>}
-          {withheld + notes.length === 0 && <span className="hint">{t('callNote.noneOfContact')}</span>}
         </>
       )}
     </QueryResult>

@@ -11,19 +11,20 @@ export default function TicketsOfContact({ contact: { contactId } }: ContactProp
   const query = useApi('GET /api/contacts/:contactId/tickets', { params: { contactId } });
   return (
     <QueryResult query={query}>
-      {({ tickets }) => (
-        <Flex vertical gap={6}>
-          {tickets.length === 0 && <span className="hint">{t('tickets.noneOfContact')}</span>}
-          {tickets.map((ticket) => (
-            <Flex key={ticket.ticketId} justify="space-between" align="start">
-              <a href={`#/tickets/${ticket.ticketId}`}>
-                #{ticket.number} {titleOf(t, ticket)}
-              </a>
-              <StatusTag ticket={ticket} />
-            </Flex>
-          ))}
-        </Flex>
-      )}
+      {({ tickets }) =>
+        tickets.length > 0 && (
+          <Flex vertical gap={6}>
+            {tickets.map((ticket) => (
+              <Flex key={ticket.ticketId} justify="space-between" align="start">
+                <a href={`#/tickets/${ticket.ticketId}`}>
+                  #{ticket.number} {titleOf(t, ticket)}
+                </a>
+                <StatusTag ticket={ticket} />
+              </Flex>
+            ))}
+          </Flex>
+        )
+      }
     </QueryResult>
   );
 }

@@ -5,7 +5,9 @@ import type { SnapshotCall, SnapshotSeat } from '#web-admin/site-state/site-snap
 import { durationText, useNow } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { findExternalNumber } from '#web-admin/auth/model/mask-numbers.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { describeResult } from '../../calls/model/describe-report.ts';
 import { usePartyText, useReasonText } from '../../calls/ui/call-actions.tsx';
 import { RevealNumber } from '../../calls/ui/reveal-number.tsx';
 import { decidePhoneState, type Line, type PhoneState } from '../model/phone-lines.ts';
@@ -14,6 +16,11 @@ import { DestinationDialog } from './destination-dialog.tsx';
 import { ShortcutButton } from './shortcut-button.tsx';
 import { usePhoneCommand } from './use-seat-command.ts';
 import { useOwnSeat, useSeatPart } from './use-seat.ts';
+
+const DIAL_READS = 3;
+const DIAL_READ_MS = 1500;
+/** How much earlier than the seat's change of state a call may have ended. */
+const DIAL_SLACK_MS = 3000;
 
 export function usePhoneState(): PhoneState | undefined {
   return useSeatPart((seat, { calls }) => decidePhoneState(calls, seat));
@@ -89,9 +96,27 @@ function SecondCall({
   );
 }
 
+/** A refused call can end between two snapshots, so its CDR is read whenever the seat becomes free. The CDR may be late. */
+function useFailedDial(): string | undefined {
+  const translator = useTranslator();
+  const sinceWallMs = useSeatPart((seat) => (seat.state === 'talking' ? undefined : seat.stateSinceWallMs));
+  const isNew = (endedWallMs?: number | null): boolean =>
+    (endedWallMs ?? 0) > (sinceWallMs ?? Infinity) - DIAL_SLACK_MS;
+  const call = useApi('GET /api/seat/dialled', {
+    queryKey: ['dialled', sinceWallMs],
+    enabled: sinceWallMs !== undefined,
+    refetchInterval: ({ state: { data, dataUpdateCount, errorUpdateCount } }) =>
+      !isNew(data?.call?.endedWallMs) && dataUpdateCount + errorUpdateCount < DIAL_READS && DIAL_READ_MS,
+  }).data?.call;
+  if (!call || !isNew(call.endedWallMs) || ['abandoned', 'transferred'].includes(call.endReason ?? ''))
+    return undefined;
+  return translator.t('callReport.notConnected', { reason: describeResult(call, translator) });
+}
+
 /** Without a call, shows the queues of the agent's departments. */
 function NoCall({ isPending }: { readonly isPending: boolean }): ReactNode {
   const { t, department } = useTranslator();
+  const failure = useFailedDial();
   const queues = useSeatPart(({ departmentIds }, snapshot) =>
     snapshot.queues
       .filter(({ departmentId }) => departmentIds.includes(departmentId))
@@ -99,7 +124,12 @@ function NoCall({ isPending }: { readonly isPending: boolean }): ReactNode {
   );
   return (
     <div className="my-call">
-      <div className="my-quiet">{t(isPending ? 'phone.pending' : 'seatPage.quiet')}</div>
+      <div className="my-quiet">
+        <b className="bad-text" role="status">
+          {failure}
+        </b>
+        {failure === undefined && t(isPending ? 'phone.pending' : 'seatPage.quiet')}
+      </div>
       <div className="my-details hint">
         {queues
           ?.map(({ departmentId, waiting }) =>

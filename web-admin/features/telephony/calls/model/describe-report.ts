@@ -1,5 +1,6 @@
 /** Puts a call's report into plain words. Pure. */
 import type { CallReport, Finding, ReportParty } from '#cluster/schema/call-report.js';
+import { isFault } from '#cluster/schema/diagnosis.js';
 import type { Translator } from '#web-admin/ui/messages.js';
 
 const NOT_CONNECTED = ['refused', 'busy', 'noAnswer'];
@@ -16,19 +17,28 @@ export function describeParty({ isCaller, trunk, seat, node }: ReportParty, tran
   return trunk === undefined ? side : at(t('detail.trunk', { trunk }));
 }
 
+interface CallEnd {
+  readonly endReason: string | null;
+  readonly diagnosis?: string | undefined;
+}
+
+/** Names the one result of a call that has ended. */
+export function describeResult({ endReason, diagnosis }: CallEnd, { word }: Translator): string {
+  return diagnosis !== undefined && isFault(diagnosis)
+    ? word('diagnosis', diagnosis)
+    : word('end', diagnosis ?? endReason ?? '');
+}
+
 /** @param report Pass undefined if it has no `endedBy` and may have missed the hang-up. */
-export function describeEnd(
-  endReason: string,
-  report: CallReport | undefined,
-  translator: Translator,
-): string {
-  const { t, word } = translator;
+export function describeEnd(end: CallEnd, report: CallReport | undefined, translator: Translator): string {
+  const { t } = translator;
+  const endReason = end.endReason ?? '';
   if (report?.endedBy !== undefined) {
     const party = describeParty(report.endedBy, translator);
     if (report.endedBy.isDropped) return t('callReport.dropped', { party });
     return t(endReason === 'abandoned' ? 'callReport.gaveUp' : 'callReport.hungUp', { party });
   }
-  const reason = word('end', endReason);
+  const reason = describeResult(end, translator);
   if (NOT_CONNECTED.includes(endReason)) return t('callReport.notConnected', { reason });
   return report === undefined && BY_ANYONE.includes(endReason)
     ? t('callReport.unknown')

@@ -10,6 +10,7 @@ export const CALL_OUTCOMES = [
   'transferred',
   'busy',
   'noAnswer',
+  'declined',
   'refused',
   'mediaFailed',
   'closedByOperator',

@@ -76,7 +76,7 @@ export default function CallOutcome({ contact }: ContactProps): ReactNode {
         return (
           <>
             <div className="gap-below">
-              <b>{describeEnd(contact.endReason ?? '', isEndUnseen ? undefined : report, translator)}</b>
+              <b>{describeEnd(contact, isEndUnseen ? undefined : report, translator)}</b>
             </div>
             {report && (
               <>

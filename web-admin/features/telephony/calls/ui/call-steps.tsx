@@ -10,6 +10,7 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { IvrDetail } from '../../flows/ui/flow-names.tsx';
 import { describeStep, describeTrigger, visibleSteps } from '../model/describe-call.ts';
+import { describeResult } from '../model/describe-report.ts';
 
 export default function CallSteps({ contact }: ContactProps): ReactNode {
   const translator = useTranslator();
@@ -31,6 +32,8 @@ export default function CallSteps({ contact }: ContactProps): ReactNode {
                   <div className="hint">
                     {step.kind.startsWith('ivr') ? (
                       <IvrDetail step={step} all={steps} />
+                    ) : step.kind === 'ended' && contact.diagnosis !== undefined ? (
+                      describeResult(contact, translator)
                     ) : (
                       describeStep(step, translator)
                     )}

@@ -137,6 +137,6 @@ spec('adoptCall', (it) => {
 
   it('ends a waiting call that has no queue position or target', () => {
     const lost = { ...waiting(), queuePosition: undefined };
-    assert.is(adoptCall(lost, new Set(['c-0']), NOW_MS).state.endReason, 'noAnswer');
+    assert.is(adoptCall(lost, new Set(['c-0']), NOW_MS).state.endReason, 'internalError');
   });
 });

@@ -283,6 +283,15 @@ spec('call state machine', (it) => {
     );
   });
 
+  it('does not blame the callee for an INVITE that could not be sent', () => {
+    const driver = new CallDriver({ kind: 'seat', seatId: 's9' });
+    driver.do(
+      { kind: 'dialled', target: seat('s1') },
+      { kind: 'legFailed', legId: 'c-1', status: 503, isUnsent: true },
+    );
+    assert.is(driver.state.endReason, 'mediaFailed');
+  });
+
   it('ends a direct call when neither the transfer target nor the recall is answered', () => {
     const driver = new CallDriver({ kind: 'seat', seatId: 's9' });
     driver.do({ kind: 'dialled', target: seat('s1') }, takes('c-1'), joined('c-1'));

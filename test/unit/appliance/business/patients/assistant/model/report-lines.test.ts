@@ -21,6 +21,7 @@ cases(
     link?: string;
     isLinkSent?: true;
     isPartial?: true;
+    releasesNone?: true;
   }) => {
     const lines = reportLines({ reports: [{ ...REPORT, ...report }, ...others], ...found } as never);
     return JSON.stringify(lines)
@@ -29,6 +30,16 @@ cases(
   },
   [
     ['is to collect it', {}, 'namedReportReady 血常规 reportAtHospital'],
+    [
+      'names no doctor if the hospital releases none',
+      { releasesNone: true },
+      'namedReportReady 血常规 reportToCollect',
+    ],
+    [
+      'is not to collect a pending one',
+      { releasesNone: true, report: { isReady: false } },
+      'namedReportPending 血常规',
+    ],
     [
       'is that there may be others',
       { report: { isReady: false }, isPartial: true },

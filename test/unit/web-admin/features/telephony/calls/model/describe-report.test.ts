@@ -27,7 +27,7 @@ spec("the words of a call's report", (it) => {
       ['busy', report, 'The call was not connected: Busy.'],
       ['completed', undefined, 'There is no record of who hung up.'],
     ] as const)
-      assert.is(describeEnd(reason, given, EN), text);
+      assert.is(describeEnd({ endReason: reason }, given, EN), text);
   });
 
   it('call audio one-way only if another party was heard', () => {
