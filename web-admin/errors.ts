@@ -319,12 +319,12 @@ export const panelErrors = defineErrors({
   },
   PANEL_POLICY_DENIED: {
     message: 'the access policies deny "{action}" (policy: {policy})',
-    action: 'See Recordings > Policies for who may do this.',
+    action: 'See Contacts > Recording requests > Policies for who may do this.',
     retryable: false,
     status: 403,
     page: {
-      en: 'The access policies do not allow this. See Recordings > Policies.',
-      zh: '访问策略不允许此操作，详见“联络记录 → 录音”页的“访问策略”。',
+      en: 'The access policies do not allow this. See Contacts > Recording requests > Policies.',
+      zh: '访问策略不允许此操作，详见“联络记录 → 录音申请”页的“访问策略”。',
     },
   },
   PANEL_NO_GRANT: {
@@ -339,12 +339,12 @@ export const panelErrors = defineErrors({
   },
   PANEL_REQUEST_UNSIGNED: {
     message: 'the requester has not signed the request, and a key vault needs the signatures of two people',
-    action: 'The requester signs it with an approval key under Recordings > My requests.',
+    action: 'The requester signs it with an approval key under Contacts > Recording requests.',
     retryable: false,
     status: 409,
     page: {
-      en: 'Both people must sign, and the requester has not. The requester signs under Recordings > My requests.',
-      zh: '调阅须由两人签名，申请人尚未签名。请申请人在“录音 > 我的申请”中签名。',
+      en: 'Both people must sign, and the requester has not. The requester signs under Contacts > Recording requests.',
+      zh: '调阅须由两人签名，申请人尚未签名。请申请人在“联络记录 > 录音申请”中签名。',
     },
   },
   PANEL_SIGNER_NOT_PINNED: {

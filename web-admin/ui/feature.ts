@@ -116,6 +116,8 @@ export interface ContactPart {
   readonly area: 'top' | 'main' | 'side' | 'bottom';
   readonly position: number;
   readonly roles: readonly string[];
+  /** The card is also shown for a recording whose CDR is missing or has expired. */
+  readonly outlastsCdr?: true;
   readonly appliesTo?: (contact: ContactSummary) => boolean;
 }
 

@@ -40,6 +40,8 @@ export interface CallFilter {
   readonly isOpen?: boolean;
   /** A diagnosis or else an end reason, or `fault` for the calls whose report names one. */
   readonly outcome?: string;
+  /** Only the calls that have a stored recording. */
+  readonly hasRecording?: true;
   /** Whether the MOS is known to be poor. */
   readonly isPoorQuality?: boolean;
   /** Pagination cursor: the last call of the previous page. */

@@ -82,12 +82,13 @@ const HAS_FAULT: Condition = [
     AND json_extract(detail, '$.fault') IS NOT NULL)`,
 ];
 
-function ofOutcome({ outcome, isPoorQuality }: CallFilter): readonly Condition[] {
+function ofOutcome({ outcome, isPoorQuality, hasRecording }: CallFilter): readonly Condition[] {
   const conditions: Condition[] = [];
   if (outcome !== undefined)
     conditions.push(
       outcome === 'fault' ? HAS_FAULT : [`COALESCE(${CALL_DIAGNOSIS}, end_reason) = ?`, outcome],
     );
+  if (hasRecording) conditions.push(['EXISTS (SELECT 1 FROM recording_parts WHERE call_id = calls.call_id)']);
   if (isPoorQuality !== undefined)
     conditions.push(['COALESCE(mos < ?, 0) = ?', POOR_MOS, Number(isPoorQuality)]);
   return conditions;

@@ -356,7 +356,7 @@ spec('the stored transcript', { deadlineMs: 120_000 }, (it) => {
     const pages = await PagesBrowser.open({ roles: ['complianceOfficer'], ...SCREEN });
     t.defer(() => pages.close());
     const { page } = pages;
-    await page.route(/\/api\/(recordings|playbacks|retention)\//, async (route) => {
+    await page.route(/\/api\/(contacts|recordings|playbacks|retention)\//, async (route) => {
       const asked = route.request();
       const { range } = asked.headers();
       const response = await officer.send(
@@ -370,7 +370,7 @@ spec('the stored transcript', { deadlineMs: 120_000 }, (it) => {
       );
       await route.fulfill({ status: response.statusCode, headers, body: response.rawPayload });
     });
-    await pages.goTo('recordings/c1');
+    await pages.goTo('contacts/c1');
     await check(pages, 'stored-transcript', async () => {
       await pages.show({});
       await page.getByRole('button', { name: /^(Play|播\s?放)$/ }).click();

@@ -40,6 +40,17 @@ spec('two signatures in a browser', { deadlineMs: 240_000 }, (it) => {
       }
     };
 
+    // The recording has no CDR, and is found among the contacts all the same.
+    await pages.goTo('contacts');
+    await page.getByRole('row', { name: '无通话记录' }).getByRole('link').click();
+    await page.getByText('副本与保存期限').click();
+    await see('录音分段');
+    await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/contact-recording.png') });
+    await page.getByRole('link', { name: '返回联络记录' }).click();
+    await page.getByLabel('联络编号').fill(' c1 ');
+    await click(/查\s?询/);
+    await see('申请调阅');
+
     await inspect('request-without-key', 'recordings/c1', async () => {
       await click(/^(Request|申请调阅)$/);
       await see(/sign it later|再签名/);
@@ -51,7 +62,6 @@ spec('two signatures in a browser', { deadlineMs: 240_000 }, (it) => {
     await click('Submit');
     await see('Requester to sign');
     await inspect('request-unsigned', 'recordings', async () => {
-      await page.getByRole('tab', { name: /My requests|我的申请/ }).click();
       await see(/is not active yet|尚未生效/);
     });
     await site.pin((await site.vaults[0].panel('status')).approvers.at(-1)!.credential);

@@ -1,8 +1,10 @@
 /** The contact history and the parts of a contact, through the API on a test store. */
 import type { ContactSummary } from '#appliance/business/channels/contacts/schemas.js';
-import { DAY_MS } from '#cluster/base/durations.js';
+import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
+import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.js';
+import { CALL_READERS } from '#web-admin/features/telephony/calls/model/roles.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { LOSSY_REPORT, planCall, planContacts } from '#test/support/panel/contact-records.js';
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
@@ -76,6 +78,40 @@ spec('contacts', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(idsOf(await search(outsider, { poorQuality: true })), '');
     assert.is((await search(manager, { outcome: 'bad' })).error?.fields?.[0]?.path, 'outcome');
     assert.equal((await agent<{ report: unknown }>('GET', 'calls/call')).report, LOSSY_REPORT);
+  });
+
+  it('include the recordings, also without a CDR, for those who may request them', async (t) => {
+    const wallMs = Math.floor(panel.clock.wallMs()) - 11.5 * MINUTE_MS;
+    const sql = `INSERT INTO recording_parts (part_id, call_id, node, retention_class, started_wall_ms, ended_wall_ms,
+      duration_ms, bytes, manifest_sha256) VALUES (?1, ?1, 'a', 'outpatient', ?2, ?2 + 9000, 9000, 1, '')`;
+    await store.execute(
+      [
+        [sql, 'orphan', wallMs],
+        [sql, 'office', wallMs],
+      ],
+      DEADLINE_MS,
+    );
+    t.defer(() => store.execute([['DELETE FROM recording_parts']], DEADLINE_MS));
+    assert.ok(
+      REQUESTER_ROLES.every((role) => CALL_READERS.includes(role)),
+      'they can all open Contacts',
+    );
+    assert.is(idsOf(await search(manager)), 'chat call sms orphan office stranger');
+    assert.is(idsOf(await search(manager, { limit: 4 })), 'chat call sms orphan');
+    assert.is(idsOf(await search(manager, { beforeMs: wallMs, beforeId: 'orphan' })), 'office stranger');
+    assert.is(
+      idsOf(await search(await panel.user(['complianceOfficer']), { recorded: true })),
+      'orphan office',
+    );
+    assert.is(idsOf(await search(manager, { recorded: true })), 'orphan office');
+    assert.is(idsOf(await search(manager, { department: 'pharmacy' })), 'sms stranger');
+    assert.is(idsOf(await search(supervisor, { recorded: true })), 'office');
+    const operator = await panel.user(['operations']);
+    assert.is(idsOf(await search(operator)), 'call office stranger');
+    for (const id of ['orphan', 'office'])
+      assert.is((await manager<ContactSummary>('GET', `contacts/${id}`)).isRecorded, true);
+    for (const user of [agent, supervisor, operator])
+      assert.is((await user('GET', 'contacts/orphan')).httpStatus, 404);
   });
 
   it('are filtered and paged across the channels', async () => {

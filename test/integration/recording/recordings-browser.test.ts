@@ -62,18 +62,20 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await logIn(approver, 'b', '安全管理员');
   });
 
-  it('plays a call after five clicks and one approval on the other node', async () => {
+  it('plays a call after a request and one approval on the other node', async () => {
     const { page } = officer;
-    await page.getByRole('link', { name: '联络记录', exact: true }).click();
-    await page.getByRole('link', { name: '录音', exact: true }).click();
+    await page.evaluate("location.hash = '#/contacts'");
+    await page.getByLabel('仅有录音').click();
+    const row = page.locator('tbody .contact-link');
     await waitFor(
       'the recording is listed',
       async () => {
         await button(officer, '查询').click();
-        return (await button(officer, '申请调阅').count()) > 0;
+        return (await row.count()) > 0;
       },
       { deadlineMs: 30_000, intervalMs: 500 },
     );
+    await row.click();
     await button(officer, '申请调阅').click();
     await page.getByLabel('申请原因').fill('投诉核查：患者反映预约时间有误');
     await page.getByLabel('案件编号').fill('TS-2026-0412');
@@ -87,7 +89,6 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await button(approver, '签名并同意').click();
 
     await button(officer, '播放').waitFor();
-    await check(officer, 'recording-search-zh');
     await button(officer, '播放').click();
     await waitFor(
       'the browser plays',
@@ -101,6 +102,7 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
     const { currentTime, duration } = await readMedia();
     assert.ok(currentTime >= Math.min(5, duration - 0.01), 'the arrow key seeks');
     await page.locator('.player-callee path[d^=M]').waitFor();
+    await page.getByText('副本与保存期限').click();
     await page.getByRole('cell', { name: '合规专员 Compliance' }).waitFor();
     await check(officer, 'recording-player-zh');
   });
@@ -150,7 +152,7 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
 
   it('requests a time range, and shows the policies', async () => {
     const { page } = officer;
-    await page.getByRole('link', { name: 'Back to recordings' }).click();
+    await page.getByRole('link', { name: 'Recording requests' }).click();
     await button(officer, 'Request a time range').click();
     await page.getByLabel('Reason').fill('Quality review');
     await page.getByLabel('Case number').fill('Q-7');
@@ -158,7 +160,7 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await button(officer, 'Submit').click();
     await approver.page.getByText('Every recording from').waitFor();
     assert.match(await approver.page.locator('.recording-request').first().innerText(), /All departments/);
-    await page.getByRole('tab', { name: 'Policies' }).click();
+    await page.getByText('Policies', { exact: true }).click();
     await page.getByText('No role can listen without a valid grant').waitFor();
     await check(officer, 'recording-policies-en');
   });

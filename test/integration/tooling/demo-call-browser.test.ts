@@ -60,8 +60,8 @@ spec('demo call', { deadlineMs: 180_000 }, (it, before) => {
   it('opens the panel in the role and language of a link', async (t) => {
     await page.getByRole('button', { name: 'Hang up' }).click();
     const panel = await followLink(t, page, 'Request your recording');
-    await panel.getByRole('heading', { name: 'Recordings', level: 1 }).waitFor();
-    assert.is(panel.url(), `${demo.panelUrl}#/recordings`);
+    await panel.getByRole('heading', { name: 'Contact history', level: 1 }).waitFor();
+    assert.is(panel.url(), `${demo.panelUrl}#/contacts`);
   });
 
   it('powers the node on again', async () => {

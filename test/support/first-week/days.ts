@@ -338,8 +338,12 @@ export const steps: Steps = {
       ...his.received().map(({ type, patientId }) => `${type} ${patientId}`),
     ];
     assert.equal(sent, [...new Set(sent)]);
-    await manager.open('recordings');
+    await manager.open('contacts');
+    await manager.page.getByLabel('仅有录音').click();
     await manager.click('查询');
-    await manager.row(/0001.*赵小红/).waitFor();
+    await manager
+      .row(/0001.*赵小红/)
+      .first()
+      .waitFor();
   },
 };

@@ -44,7 +44,11 @@ export async function searchContacts(
     throw badField('to', 'it is not within a year after the start', contactHints.oneYear.en);
   // The index is then entered at the cursor, so a later page costs no more than the first.
   const filter = { ...wanted, toWallMs: Math.min(toWallMs, before?.openedWallMs ?? toWallMs) };
-  const isCallsOnly = channel === 'call' || wanted.outcome !== undefined || wanted.isPoorQuality === true;
+  const isCallsOnly =
+    channel === 'call' ||
+    wanted.hasRecording === true ||
+    wanted.outcome !== undefined ||
+    wanted.isPoorQuality === true;
   const [calls, conversations] = await Promise.all([
     channel === undefined || channel === 'call' ? findCalls(sources, actor, filter) : [],
     isCallsOnly ? [] : searchConversations(sources.context, actor, filter),

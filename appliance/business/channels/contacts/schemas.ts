@@ -25,7 +25,9 @@ export const ContactSummary = Type.Object({
   estimated: nullable(
     Type.Enum(['waitedMs', 'talkedMs'], { description: 'The duration whose end a failure has hidden.' }),
   ),
-  endReason: nullable(Type.String({ description: 'Null while the contact is in progress.' })),
+  endReason: nullable(
+    Type.String({ description: 'Null while the contact is in progress; noCdr if only a recording remains.' }),
+  ),
   diagnosis: Type.Optional(
     Type.String({
       description:

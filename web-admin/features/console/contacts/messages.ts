@@ -38,6 +38,7 @@ export const messages = {
   'contacts.duration': { en: 'Duration', zh: '服务时长' },
   'contacts.outcome': { en: 'Call result', zh: '通话结果' },
   'contacts.poorQuality': { en: 'Poor audio only', zh: '仅音质差' },
+  'contacts.recorded': { en: 'Recorded only', zh: '仅有录音' },
   'contacts.bookings': { en: 'Appointments', zh: '预约办理' },
   'contacts.visitsHidden': {
     en: 'Supervisors also see the time and the clinic.',

@@ -2,7 +2,6 @@
 import Type from 'typebox';
 import { frozen, strict } from '#appliance/business/base/schemas.js';
 import {
-  getContact,
   listContactBookings,
   listRelatedContacts,
   searchContacts,
@@ -18,6 +17,7 @@ import { pageFilterOf } from '../../telephony/calls/routes.js';
 import { CallSearch, contactParams } from '../../telephony/calls/schemas.js';
 import type { Parts } from './feature.js';
 import { BOOKING_READERS } from './model/roles.js';
+import { addLoneRecordings, getRecordedContact } from './recorded-contacts.js';
 
 const Contacts = frozen(Type.Object({ contacts: Type.Array(ContactSummary) }));
 
@@ -32,7 +32,11 @@ export const routes = {
     response: Contacts,
     async handle({ parts, account, session, body }) {
       const filter = { ...pageFilterOf(parts, session, body), channel: body.channel };
-      return { contacts: await searchContacts(parts, account, filter) };
+      const contacts = await searchContacts(parts, account, filter);
+      const { channel = 'call', number, department, agent, outcome, emergency, open, poorQuality } = body;
+      const needsCdr = [number, department, agent, outcome, emergency, open, poorQuality].some(Boolean);
+      if (needsCdr || channel !== 'call') return { contacts };
+      return { contacts: await addLoneRecordings(parts, account, filter, contacts) };
     },
   }),
   'GET /api/contacts/:contactId': route({
@@ -40,7 +44,7 @@ export const routes = {
     access: CALL_READERS,
     params: contactParams,
     response: ContactSummary,
-    handle: ({ parts, account, params }) => getContact(parts, account, params.contactId),
+    handle: ({ parts, account, params }) => getRecordedContact(parts, account, params.contactId),
   }),
   'GET /api/contacts/:contactId/bookings': route({
     summary: 'List the appointments that were changed in a contact of the last 30 days; audited',

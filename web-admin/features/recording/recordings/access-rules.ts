@@ -14,7 +14,7 @@ import { findRecordings, type Recording, type RecordingFilter } from './recordin
 
 /** Searches the recordings that the account may see. */
 export async function findVisible(
-  parts: Parts,
+  parts: Pick<Parts, 'dataKey' | 'identity' | 'live' | 'store'>,
   account: AccountRecord,
   filter: RecordingFilter,
 ): Promise<readonly Recording[]> {

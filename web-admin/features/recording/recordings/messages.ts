@@ -3,24 +3,13 @@ import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.recordings': { en: 'Recordings', zh: '录音' },
-  'callAudio.search': { en: 'Search', zh: '查找录音' },
-  'callAudio.ownRequests': { en: 'My requests', zh: '我的申请' },
+  'callAudio.search': { en: 'Find a call and its recording', zh: '查找通话和录音' },
+  'callAudio.ownRequests': { en: 'Recording requests', zh: '录音申请' },
   'callAudio.policies': { en: 'Policies', zh: '访问策略' },
-  'callAudio.callId': { en: 'Call ID', zh: '通话编号' },
-  'callAudio.none': {
-    en: 'No recordings match. A recording is listed once its call has ended.',
-    zh: '没有符合条件的录音。录音在通话结束后才会列出。',
-  },
   'callAudio.duration': { en: 'Duration', zh: '录音时长' },
-  'callAudio.class': { en: 'Retention class', zh: '保存类别' },
   'callAudio.copies': { en: 'Copies', zh: '副本' },
   'callAudio.gone': { en: 'No recording of this call is available.', zh: '该通话没有可用的录音。' },
   'callAudio.access': { en: 'Access', zh: '调阅' },
-  'callAudio.noCdr': { en: 'No CDR', zh: '无通话记录' },
-  'callAudio.title': { en: 'Recording of {time}', zh: '通话录音 {time}' },
-  'callAudio.back': { en: 'Back to recordings', zh: '返回录音列表' },
-  'callAudio.details': { en: 'Call', zh: '通话信息' },
-  'callAudio.consent': { en: 'Consent and recording events', zh: '告知同意与录音过程' },
   'callAudio.heardBy': { en: 'Who has heard this call', zh: '谁听过此通话' },
   'callAudio.parts': { en: 'Parts', zh: '录音分段' },
   'callAudio.size': { en: 'Size', zh: '大小' },
@@ -45,8 +34,8 @@ export const messages = {
     zh: '申请已签名并提交，请合规专员、值班主任或安全管理员在“合规 → 审批”页处理。',
   },
   'callAudio.unsigned': {
-    en: 'Your request is saved, but not signed yet. Sign it with your approval key under Recordings > My requests.',
-    zh: '申请已保存，但尚未签名。请在“录音 > 我的申请”中用您的审批密钥签名。',
+    en: 'Your request is saved, but not signed yet. Sign it with your approval key under Contacts > Recording requests.',
+    zh: '申请已保存，但尚未签名。请在“联络记录 > 录音申请”中用您的审批密钥签名。',
   },
   'grant.title': { en: 'Request a recording', zh: '申请调阅录音' },
   'grant.rangeTitle': { en: 'Request a time range', zh: '按时间段申请' },
@@ -225,7 +214,7 @@ export const messages = {
   'auditDetail.recipient': { en: 'Recipient key: {value}', zh: '接收方密钥：{value}' },
   'error.PLAYER_FAILED': { en: 'Playback was interrupted. Try again.', zh: '播放中断，请重试。' },
   'callAudio.ofContact': { en: 'Recording and transcript', zh: '录音与转写' },
-  'callAudio.custody': { en: 'Copies, retention and requests', zh: '副本、保存期限与调阅申请' },
+  'callAudio.custody': { en: 'Copies and retention', zh: '副本与保存期限' },
 } satisfies TextTable;
 
 export const hints = defineHints('recordingsApi', {

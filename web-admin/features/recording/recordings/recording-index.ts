@@ -33,6 +33,7 @@ export interface RecordingFilter {
   readonly agent?: string | undefined;
   readonly department?: string | undefined;
   readonly emergency?: boolean | undefined;
+  readonly lacksCdr?: true;
   /** Limits the search to calls of these departments, and to calls without a department that their staff handled. */
   readonly scope?: (CallHandlers & { readonly departments: readonly string[] }) | undefined;
   /** Pagination cursor: the start and call ID of the last recording of the previous page. */
@@ -84,6 +85,7 @@ function conditionsOf(filter: RecordingFilter, dataKey: DataKeyPort): readonly C
     ...given(filter.agent, (agent) => [WAS_ANSWERED_BY, agent]),
     ...given(filter.department, (department) => [OF_DEPARTMENTS, ...twice([department])]),
     ...given(filter.emergency, (emergency) => ['IFNULL(is_emergency, 0) = ?', Number(emergency)]),
+    ...given(filter.lacksCdr, () => ['calls.call_id IS NULL']),
     ...given(filter.scope, ({ departments, agents, seats }) => [
       `(${OF_DEPARTMENTS} OR (department IS NULL AND (agent IN ${LISTED} OR seat IN ${LISTED})))`,
       ...twice(departments),

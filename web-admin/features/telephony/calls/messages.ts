@@ -137,6 +137,7 @@ export const messages = {
   'end.closedByOperator': { en: 'Ended by operator', zh: '人工强拆' },
   'end.internalError': { en: 'Internal error', zh: '内部错误' },
   'end.processDied': { en: 'Service failure (end time estimated)', zh: '服务异常中断（结束时间为估算）' },
+  'end.noCdr': { en: 'No CDR', zh: '无通话记录' },
   'end.siteLost': { en: 'Site outage (end time estimated)', zh: '站点故障（结束时间为估算）' },
   'end.notRecorded': { en: 'End not recorded (end time estimated)', zh: '无结束记录（结束时间为估算）' },
 

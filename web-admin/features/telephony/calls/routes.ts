@@ -128,7 +128,18 @@ const TestCallView = Type.Object({
 function filterOf(
   parts: Pick<RouteParts, 'identity' | 'live'>,
   { account }: Session,
-  { from, to, number, department, agent, emergency, open, outcome, poorQuality }: Omit<CallSearch, 'limit'>,
+  {
+    from,
+    to,
+    number,
+    department,
+    agent,
+    emergency,
+    open,
+    outcome,
+    recorded,
+    poorQuality,
+  }: Omit<CallSearch, 'limit'>,
 ): Omit<CallFilter, 'limit'> {
   return {
     fromWallMs: from,
@@ -139,6 +150,7 @@ function filterOf(
     ...(emergency === undefined ? {} : { isEmergency: emergency }),
     ...(open === undefined ? {} : { isOpen: open }),
     ...(outcome === undefined ? {} : { outcome }),
+    ...(recorded && { hasRecording: recorded }),
     ...(poorQuality === undefined ? {} : { isPoorQuality: poorQuality }),
   };
 }

@@ -20,6 +20,7 @@ export const callFilter = {
   emergency: Type.Optional(flag),
   open: Type.Optional(flag),
   outcome: Type.Optional(Type.Enum(CALL_OUTCOMES, { description: requestHints.listedValue.en })),
+  recorded: Type.Optional(Type.Literal(true, { description: requestHints.listedValue.en })),
   poorQuality: Type.Optional(flag),
 };
 export const CallSearch = Type.Object(

@@ -27,7 +27,7 @@ function listSteps(demo: Demo): readonly Step[] {
     { id: 'overview', href: panelLink(demo, 'dutyManager', 'supervisor') },
     { id: 'seat', href: panelLink(demo, 'agent', 'seat') },
     hospitalUrl !== undefined && { id: 'chat', href: `${hospitalUrl}?lang=${demo.language}` },
-    { id: 'recording', href: panelLink(demo, 'complianceOfficer', 'recordings') },
+    { id: 'recording', href: panelLink(demo, 'complianceOfficer', 'contacts') },
     { id: 'approval', href: panelLink(demo, 'dutyManager', 'approvals') },
     // The health check covers the DR node too.
     isDrStarting

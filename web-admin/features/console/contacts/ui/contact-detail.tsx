@@ -50,7 +50,11 @@ function Parts({ contact, area }: ContactProps & Pick<ContactPart, 'area'>): Rea
   const t = useTexts();
   const { account } = useSite();
   const parts = getInstalled().contactParts.filter(
-    (part) => part.area === area && hasRole(account, ...part.roles) && part.appliesTo?.(contact) !== false,
+    (part) =>
+      part.area === area &&
+      (contact.endReason !== 'noCdr' || part.outlastsCdr === true) &&
+      hasRole(account, ...part.roles) &&
+      part.appliesTo?.(contact) !== false,
   );
   return (
     <div>
@@ -97,9 +101,11 @@ export function ContactDetail({ contactId }: { readonly contactId: string }): Re
                 <Parts contact={contact} area="side" />
               </div>
               <Parts contact={contact} area="bottom" />
-              <Section title={t('contacts.related')}>
-                <Related contact={contact} />
-              </Section>
+              {contact.endReason !== 'noCdr' && (
+                <Section title={t('contacts.related')}>
+                  <Related contact={contact} />
+                </Section>
+              )}
             </>
           )}
         </QueryResult>

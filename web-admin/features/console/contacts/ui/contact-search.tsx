@@ -1,6 +1,7 @@
 /** Searches the contact history, and exports its calls. */
 import { Button, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useLocation } from 'wouter';
 import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.ts';
 import { lastDays, periodOf, type Days } from '#cluster/base/calendar.ts';
 import type { ContactSummary } from '#appliance/business/channels/contacts/schemas.ts';
@@ -28,10 +29,12 @@ interface SearchValues {
   readonly outcome?: (typeof CALL_OUTCOMES)[number];
   readonly isEmergency?: boolean;
   readonly isPoorQuality?: boolean;
+  readonly isRecorded?: boolean;
+  readonly contactId?: string;
 }
 
 function queryOf(
-  { days, number, department, agent, outcome, isEmergency, isPoorQuality }: SearchValues,
+  { days, number, department, agent, outcome, isEmergency, isPoorQuality, isRecorded }: SearchValues,
   zone: string,
 ) {
   return {
@@ -41,6 +44,7 @@ function queryOf(
     ...(agent === undefined ? {} : { agent }),
     ...(isEmergency === true ? { emergency: true } : {}),
     ...(outcome === undefined ? {} : { outcome }),
+    ...(isRecorded === true ? { recorded: true as const } : {}),
     ...(isPoorQuality === true ? { poorQuality: true } : {}),
   };
 }
@@ -116,6 +120,14 @@ function Search({ first, search }: SearchProps): ReactNode {
         popupMatchSelectWidth={false}
         options={codeOptions(t, 'end', CALL_OUTCOMES)}
       />
+      <TextField
+        name="contactId"
+        label={t('contacts.id')}
+        allowClear
+        maxLength={40}
+        className="input-short"
+      />
+      <SwitchField name="isRecorded" label={t('contacts.recorded')} />
       <SwitchField name="isPoorQuality" label={t('contacts.poorQuality')} />
       <SwitchField name="isEmergency" label={t('records.emergencies')} />
       <span className="row-acts">
@@ -140,6 +152,7 @@ export function ContactSearch(): ReactNode {
   const { zone } = useSite().settings;
   const seesConversations = useHasRole(...SUPERVISOR_ROLES);
   const [wanted, setWanted] = useState<SearchValues>(() => ({ days: lastDays(7, nodeNowMs(), zone) }));
+  const [, navigate] = useLocation();
   const { channel, number = '' } = wanted;
   const read = async (last: ContactSummary | undefined): Promise<readonly ContactSummary[]> => {
     const before = last && { beforeMs: last.openedWallMs, beforeId: last.contactId };
@@ -152,8 +165,11 @@ export function ContactSearch(): ReactNode {
       <Search
         first={wanted}
         search={(next) => {
+          const id = next.contactId?.trim() ?? '';
+          // An ID needs no date.
+          if (id !== '') navigate(`/contacts/${encodeURIComponent(id)}`);
           // For an unchanged query, keep the current results until the response arrives.
-          if (JSON.stringify(next) === JSON.stringify(wanted)) void list.query.refetch();
+          else if (JSON.stringify(next) === JSON.stringify(wanted)) void list.query.refetch();
           else setWanted(next);
         }}
       />

@@ -25,8 +25,15 @@ export function useContactFacts(): readonly Fact[] {
       ({ channel, direction }) =>
         channel === 'call' ? word('contactKind', direction) : t(`conversationChannel.${channel}`),
     ],
-    [t('contacts.from'), ({ caller }) => (caller === '' ? t('calls.withheld') : phone(caller))],
-    [t('calls.dialled'), (one) => (one.channel === 'call' ? <DialledNumber call={one} /> : '')],
+    [
+      t('contacts.from'),
+      ({ caller, endReason }) =>
+        caller === '' && endReason !== 'noCdr' ? t('calls.withheld') : phone(caller),
+    ],
+    [
+      t('calls.dialled'),
+      (one) => (one.channel === 'call' && one.endReason !== 'noCdr' ? <DialledNumber call={one} /> : ''),
+    ],
     [
       t('calls.department'),
       (one) => (
@@ -48,6 +55,7 @@ export function useContactFacts(): readonly Fact[] {
             : one.channel === 'call'
               ? describeResult(one, translator)
               : word('conversationEnd', one.endReason)}{' '}
+          {one.isRecorded && <Tag>{t('nav.recordings')}</Tag>}
           {one.isPoorQuality && <Tag color="red">{t('callReport.poor')}</Tag>}
         </span>
       ),

@@ -129,7 +129,7 @@ function History({ status, mayRead }: StatusProps & { readonly mayRead: boolean 
           <div>
             {t('consents.call')}{' '}
             {hasRole(account, ...REQUESTER_ROLES) ? (
-              <a className="consent-link" href={`#/recordings/${callId}`}>
+              <a className="consent-link" href={`#/contacts/${callId}`}>
                 {shortenIds(callId)}
               </a>
             ) : (

@@ -7,11 +7,12 @@ export const recordings: UiFeature = {
   contactParts: [
     {
       title: 'callAudio.ofContact',
-      component: lazyPage(() => import('./contact-part.tsx')),
+      component: lazyPage(() => import('./recording-detail.tsx')),
       area: 'top',
       position: 10,
       roles: REQUESTER_ROLES,
-      appliesTo: ({ isRecorded, endReason }) => isRecorded && endReason !== null,
+      appliesTo: ({ isRecorded }) => isRecorded,
+      outlastsCdr: true,
     },
   ],
   pages: [
@@ -19,7 +20,7 @@ export const recordings: UiFeature = {
       route: 'recordings',
       entry: 'contacts',
       position: 20,
-      title: 'nav.recordings',
+      title: 'callAudio.ownRequests',
       component: lazyPage(() => import('./recordings-page.tsx')),
       roles: REQUESTER_ROLES,
       badge: RecordingsBadge,

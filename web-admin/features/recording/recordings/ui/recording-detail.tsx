@@ -1,97 +1,27 @@
-/** One recording: the player, the user's requests, and where and how long the recording is kept. */
+/** A call's recording: the player, the user's requests, and where and how long the recording is kept. */
 import './recordings.css';
-import { Button, Card, Tag } from 'antd';
+import { Button, Card } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { AUDIT_READERS } from '#appliance/business/base/model/roles.ts';
 import { bytesText } from '#cluster/base/bytes-text.ts';
 import { toApiError } from '#web-admin/ui/api.ts';
 import { durationText, timeText } from '#web-admin/ui/clock.ts';
+import type { ContactProps } from '#web-admin/ui/feature.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { FactList, PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
-import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { RecordingAccesses } from '../../../platform/audit/ui/recording-accesses.tsx';
-import { describeStep } from '../../../telephony/calls/model/describe-call.ts';
 import { CallRetention } from '../../retention/ui/call-retention.tsx';
 import type { RecordingView, RequestView } from '../schemas.ts';
 import { ExportDialog } from './export-dialog.tsx';
 import { Player } from './player.tsx';
-import { copiesText } from './recording-search.tsx';
 import { RequestCard } from './request-card.tsx';
 import { BreakGlassDialog, RequestDialog } from './request-forms.tsx';
-import { ShortId } from '#web-admin/ui/short-id.tsx';
-import { shortenIds } from '#cluster/base/formats.ts';
 
 type Part = RecordingView['parts'][number];
-
-function Facts({ recording }: { readonly recording: RecordingView }): ReactNode {
-  const { t, department, agent, phone } = useTranslator();
-  const { call, callId, durationMs } = recording;
-  const ofCall =
-    call === null
-      ? [{ label: t('calls.caller'), children: <Tag>{t('callAudio.noCdr')}</Tag> }]
-      : [
-          {
-            label: t('calls.caller'),
-            children: call.caller === '' ? t('calls.withheld') : phone(call.caller),
-          },
-          { label: t('calls.dialled'), children: phone(call.dialled) },
-          {
-            label: t('calls.department'),
-            children: (
-              <span>
-                {call.isEmergency ? <Tag color="red">{t('common.emergency')}</Tag> : null}{' '}
-                {department(call.department)}
-              </span>
-            ),
-          },
-          { label: t('common.agent'), children: agent(call.agent) },
-        ];
-  const items = [
-    ...ofCall,
-    { label: t('callAudio.duration'), children: durationText(durationMs) },
-    {
-      label: t('callAudio.callId'),
-      children:
-        call === null ? (
-          <ShortId id={callId} />
-        ) : (
-          <ContactLink contactId={callId}>{shortenIds(callId)}</ContactLink>
-        ),
-    },
-  ];
-  return <FactList items={items} />;
-}
-
-/** The consent and the other recording steps of the CDR. */
-function Consent({ callId }: { readonly callId: string }): ReactNode {
-  const translator = useTranslator();
-  const { settings } = useSite();
-  const query = useApi('GET /api/calls/:callId', {
-    params: { callId },
-    select: ({ steps }) => steps.filter(({ kind }) => kind.startsWith('recording')),
-  });
-  return (
-    <QueryResult query={query} isEmpty={(steps) => steps.length === 0}>
-      {(steps) => (
-        <FactList
-          colon={false}
-          items={steps.map((step) => ({
-            label: timeText(step.wallMs, settings.zone),
-            children: [translator.word('step', step.kind), describeStep(step, translator)]
-              .filter(Boolean)
-              .join(' · '),
-          }))}
-        />
-      )}
-    </QueryResult>
-  );
-}
 
 function Parts({ parts }: Pick<RecordingView, 'parts'>): ReactNode {
   const t = useTexts();
@@ -103,7 +33,7 @@ function Parts({ parts }: Pick<RecordingView, 'parts'>): ReactNode {
       isTranscript ? t('transcript.stored') : durationText(durationMs),
     ),
     column(t('callAudio.size'), ({ bytes }) => bytesText(bytes)),
-    column(t('callAudio.copies'), ({ copies }) => copiesText(copies)),
+    column(t('callAudio.copies'), ({ copies }) => copies.join(', ').toUpperCase()),
   ];
   return <DataTable rowKey="partId" columns={columns} rows={parts} />;
 }
@@ -111,16 +41,15 @@ function Parts({ parts }: Pick<RecordingView, 'parts'>): ReactNode {
 interface AccessProps {
   readonly recording: RecordingView;
   readonly requests: readonly RequestView[];
-  readonly playsAtOnce: boolean;
-  readonly reload: () => Promise<unknown>;
+  readonly again: () => void;
 }
 
-function Access({ recording, requests, playsAtOnce, reload }: AccessProps): ReactNode {
+function Access({ recording, requests, again }: AccessProps): ReactNode {
   const t = useTexts();
   const { callId, access } = recording;
   const isGranted = access === 'approved';
   const [wasGranted, setWasGranted] = useState(isGranted);
-  const [wantsOpen, setOpen] = useState(playsAtOnce && isGranted);
+  const [wantsOpen, setOpen] = useState(false);
   const [dialog, setDialog] = useState<'request' | 'breakGlass' | 'export'>();
   const close = (): void => setDialog(undefined);
   // A new grant may be rendered after the wish to listen, so only the loss of one ends that wish.
@@ -129,7 +58,6 @@ function Access({ recording, requests, playsAtOnce, reload }: AccessProps): Reac
     if (!isGranted) setOpen(false);
   }
   const isOpen = wantsOpen && isGranted;
-  const again = (): void => void reload();
   const openAfter = (): void => {
     setOpen(true);
     again();
@@ -140,7 +68,7 @@ function Access({ recording, requests, playsAtOnce, reload }: AccessProps): Reac
   const isWaiting = access === 'pending' || access === 'unsigned';
   const hint = isWaiting ? (`callAudio.${access}` as const) : 'callAudio.needsGrant';
   return (
-    <Card size="small" className="gap-below">
+    <div className="gap-below">
       {isOpen ? <Player callId={callId} /> : <p>{t(isGranted ? 'callAudio.granted' : hint)}</p>}
       <span className="recording-acts">
         {isGranted && !isOpen ? (
@@ -161,84 +89,57 @@ function Access({ recording, requests, playsAtOnce, reload }: AccessProps): Reac
         <BreakGlassDialog recording={recording} close={close} done={openAfter} />
       ) : null}
       {dialog === 'export' ? <ExportDialog callId={callId} close={close} /> : null}
-    </Card>
+    </div>
   );
 }
 
-function useRecording(callId: string) {
-  const query = useApi('GET /api/recordings/:callId', { params: { callId } });
-  useReloadOnChange(() => void query.refetch());
-  return query;
+/** Where and how long the recording is kept, and who has heard it. It is read only when it is unfolded. */
+function Custody({ recording: { callId, parts } }: { readonly recording: RecordingView }): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details className="recording-more" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{t('callAudio.custody')}</summary>
+      {isOpen && (
+        <div className="recording-cards">
+          <Card size="small" title={t('callAudio.parts')}>
+            <Parts parts={parts} />
+          </Card>
+          <CallRetention callId={callId} />
+          {hasRole(account, ...AUDIT_READERS) && (
+            <Card size="small" title={t('callAudio.heardBy')}>
+              <RecordingAccesses callId={callId} />
+            </Card>
+          )}
+        </div>
+      )}
+    </details>
+  );
 }
 
-/** The player and the access request, for use on other pages. */
 export function RecordingAccess({ callId }: { readonly callId: string }): ReactNode {
   const t = useTexts();
-  const query = useRecording(callId);
+  const query = useApi('GET /api/recordings/:callId', { params: { callId } });
+  const again = (): void => void query.refetch();
+  useReloadOnChange(again);
   if (query.error !== null && toApiError(query.error).status === 404)
     return <p className="hint">{t('callAudio.gone')}</p>;
   return (
     <QueryResult query={query}>
       {({ recording, requests }) => (
-        <Access recording={recording} requests={requests} playsAtOnce={false} reload={query.refetch} />
+        <>
+          <Access recording={recording} requests={requests} again={again} />
+          {requests.map((one) => (
+            <RequestCard key={one.requestId} request={one} done={again} />
+          ))}
+          <Custody recording={recording} />
+        </>
       )}
     </QueryResult>
   );
 }
 
-export function RecordingDetail(props: {
-  readonly callId: string;
-  readonly playsAtOnce: boolean;
-}): ReactNode {
-  const { callId, playsAtOnce } = props;
-  const { t, dateTime } = useTranslator();
-  const { account } = useSite();
-  const query = useRecording(callId);
-  const again = (): void => void query.refetch();
-  const started = query.data?.recording.startedWallMs;
-  return (
-    <>
-      <PageHead
-        title={
-          started === undefined ? t('nav.recordings') : t('callAudio.title', { time: dateTime(started) })
-        }
-      >
-        <a href="#/recordings">{t('callAudio.back')}</a>
-      </PageHead>
-      <QueryResult query={query}>
-        {({ recording, requests }) => (
-          <>
-            <Access
-              recording={recording}
-              requests={requests}
-              playsAtOnce={playsAtOnce}
-              reload={query.refetch}
-            />
-            <div className="recording-cards">
-              <Card size="small" title={t('callAudio.details')}>
-                <Facts recording={recording} />
-              </Card>
-              {recording.call === null ? null : (
-                <Card size="small" title={t('callAudio.consent')}>
-                  <Consent callId={callId} />
-                </Card>
-              )}
-              <Card size="small" title={t('callAudio.parts')}>
-                <Parts parts={recording.parts} />
-              </Card>
-              <CallRetention callId={callId} />
-            </div>
-            {hasRole(account, ...AUDIT_READERS) ? (
-              <Card size="small" className="gap-below" title={t('callAudio.heardBy')}>
-                <RecordingAccesses callId={callId} />
-              </Card>
-            ) : null}
-            {requests.map((one) => (
-              <RequestCard key={one.requestId} request={one} done={again} />
-            ))}
-          </>
-        )}
-      </QueryResult>
-    </>
-  );
+export default function ContactRecording({ contact }: ContactProps): ReactNode {
+  return <RecordingAccess callId={contact.contactId} />;
 }

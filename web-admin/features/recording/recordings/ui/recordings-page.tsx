@@ -1,13 +1,15 @@
-/** Page for call recordings. `#/recordings/<call ID>` shows one recording. */
-import { Card, Tabs } from 'antd';
-import { useEffect, useState, type ReactNode } from 'react';
-import { useLocation } from 'wouter';
+/** The user's requests for recordings. A recording itself is on its contact's page. */
+import { useQueryClient } from '@tanstack/react-query';
+import { Card } from 'antd';
+import type { ReactNode } from 'react';
+import { Redirect, useLocation } from 'wouter';
+import { DialogButton } from '#web-admin/ui/buttons.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import { RecordingDetail } from './recording-detail.tsx';
-import { RecordingSearch } from './recording-search.tsx';
 import './recordings.css';
+import { RangeDialog } from './request-forms.tsx';
 import { RequestList } from './request-list.tsx';
 
 function Policies(): ReactNode {
@@ -31,37 +33,26 @@ function Policies(): ReactNode {
 
 export default function RecordingsPage(): ReactNode {
   const t = useTexts();
-  const [location, navigate] = useLocation();
-  const [, , callId = ''] = location.split('/');
-  // This is not part of the URL, so that neither a link nor a reload can open a recording in the user's name.
-  const [playedId, setPlayedId] = useState<string>();
-  useEffect(() => {
-    if (callId === '') setPlayedId(undefined);
-  }, [callId]);
-  // The list stays mounted behind a recording so that it keeps its search, but a direct link does not load it.
-  const [hasList, setHasList] = useState(false);
-  if (callId === '' && !hasList) setHasList(true);
-  const play = (id: string): void => {
-    setPlayedId(id);
-    navigate(`/recordings/${id}`);
-  };
+  const client = useQueryClient();
+  const [, , callId = ''] = useLocation()[0].split('/');
+  // The notes that were sent to the HIS link to this address.
+  if (callId !== '') return <Redirect to={`/contacts/${callId}`} replace />;
+  const again = (): void => void client.invalidateQueries({ queryKey: ['recordingRequests'] });
   return (
     <>
-      {callId === '' ? null : (
-        <RecordingDetail key={callId} callId={callId} playsAtOnce={playedId === callId} />
-      )}
-      {hasList ? (
-        <div hidden={callId !== ''}>
-          <h1>{t('nav.recordings')}</h1>
-          <Tabs
-            items={[
-              { key: 'search', label: t('callAudio.search'), children: <RecordingSearch play={play} /> },
-              { key: 'own', label: t('callAudio.ownRequests'), children: <RequestList whose="own" /> },
-              { key: 'policies', label: t('callAudio.policies'), children: <Policies /> },
-            ]}
-          />
-        </div>
-      ) : null}
+      <PageHead title={t('callAudio.ownRequests')}>
+        <DialogButton label={t('grant.rangeTitle')}>
+          {(close) => <RangeDialog close={close} done={again} />}
+        </DialogButton>
+      </PageHead>
+      <p>
+        <a href="#/contacts">{t('callAudio.search')}</a>
+      </p>
+      <RequestList whose="own" />
+      <details className="recording-more">
+        <summary>{t('callAudio.policies')}</summary>
+        <Policies />
+      </details>
     </>
   );
 }

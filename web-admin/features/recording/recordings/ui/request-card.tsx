@@ -31,7 +31,7 @@ interface RequestProps {
   readonly done: () => void;
 }
 
-export function StateTag({ state }: { readonly state: RequestState }): ReactNode {
+function StateTag({ state }: { readonly state: RequestState }): ReactNode {
   const t = useTexts();
   return <Tag color={COLOURS[state] ?? 'default'}>{t(`grantState.${state}`)}</Tag>;
 }
@@ -104,7 +104,7 @@ function Terms({ request }: Pick<RequestProps, 'request'>): ReactNode {
   const departments = grant.mailbox === undefined ? request.departments : [grant.mailbox];
   const callId = grant.callIds?.length === 1 ? grant.callIds[0] : undefined;
   const call = hasRole(account, ...REQUESTER_ROLES) ? (
-    <a href={`#/recordings/${callId ?? ''}`}>{shortenIds(callId ?? '')}</a>
+    <a href={`#/contacts/${callId ?? ''}`}>{shortenIds(callId ?? '')}</a>
   ) : (
     <ShortId id={callId ?? ''} />
   );
@@ -116,7 +116,7 @@ function Terms({ request }: Pick<RequestProps, 'request'>): ReactNode {
       label: t('calls.department'),
       children: grant.callIds === undefined && !isVoicemail ? t('grant.allDepartments') : names || '–',
     },
-    ...(callId === undefined ? [] : [{ label: t('callAudio.callId'), children: call }]),
+    ...(callId === undefined ? [] : [{ label: t('common.callId'), children: call }]),
     ...(isVoicemail
       ? [{ label: t('voicemail.listeners'), children: listenerNames.join(', ') }]
       : [
