@@ -73,7 +73,7 @@ groups:
           severity: warning
         annotations:
           summary: 'No node can measure the RPO'
-          description: 'See Disaster recovery in the panel.'
+          description: 'See Site → Recovery in the panel.'
       - alert: WardlineLongQueueWait
         expr: max by (job, department) (wardline_queue_longest_wait_seconds) > 180
         for: 1m

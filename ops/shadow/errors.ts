@@ -37,7 +37,7 @@ export const shadowErrors = defineErrors({
     retryable: false,
     page: {
       en: "The DR node's replica cannot be restored ({problem}). Check its store and disk, and run the replica check on the DR page.",
-      zh: '无法恢复灾备节点的数据库副本（{problem}）。请检查其数据库和磁盘，并在“站点 → 灾备”页执行副本一致性校验。',
+      zh: '无法恢复灾备节点的数据库副本（{problem}）。请检查其数据库和磁盘，并在“站点 → 容灾”页执行副本一致性校验。',
     },
   },
   SHADOW_CALL_FAILED: {

@@ -79,7 +79,7 @@ export const upgradeErrors = defineErrors({
     retryable: false,
     status: 409,
     page: {
-      en: 'No failover drill has passed in the last 30 days. Run a node failover drill (without a partner, a health check) under Site → Drills, or have a second person approve an override.',
+      en: 'No failover drill has passed in the last 30 days. Run a node failover drill (without a partner, a health check) under Site → Recovery, or have a second person approve an override.',
       zh: '最近 30 天内没有通过的切换演练。请先执行节点切换演练（无对端节点时执行健康检查），或由第二人批准强制升级。',
     },
   },

@@ -254,8 +254,11 @@ spec('from the rack to the first patient', { deadlineMs: 400_000 }, (it, before)
 
   it('runs the failover drill', async () => {
     const { page } = first;
-    await first.open('Site', 'Drills');
-    await page.locator('.ant-card-head', { hasText: 'Node failover' }).getByRole('button').click();
+    await first.open('Site', 'Recovery');
+    await page
+      .locator('.drills li', { hasText: 'Node failover' })
+      .getByRole('button', { name: 'Run drill' })
+      .click();
     await first.press('Start');
     const result = page
       .getByRole('dialog')

@@ -4,11 +4,10 @@ export { accounts } from '../features/platform/accounts/ui/feature.ts';
 export { userJobs } from '../features/platform/user-jobs/ui/feature.ts';
 export { alerts } from '../features/platform/alerts/ui/feature.ts';
 
-export { drStatus } from '../features/site/dr-status/ui/feature.ts';
-export { drills } from '../features/site/drills/ui/feature.ts';
+export { promotion } from '../features/site/promotion/ui/feature.ts';
+export { recovery } from '../features/site/recovery/ui/feature.ts';
 export { hardware } from '../features/site/hardware/ui/feature.ts';
 export { addresses } from '../features/site/addresses/ui/feature.ts';
-export { promotion } from '../features/site/promotion/ui/feature.ts';
 export { backups } from '../features/site/backups/ui/feature.ts';
 export { network } from '../features/site/network/ui/feature.ts';
 export { siteSettings } from '../features/site/site-settings/ui/feature.ts';

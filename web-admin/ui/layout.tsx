@@ -1,6 +1,6 @@
 /** Page headings, lists of facts, and dialogs without a form. */
-import { Descriptions, Modal, type DescriptionsProps, type ModalProps } from 'antd';
-import type { ReactNode } from 'react';
+import { Collapse, Descriptions, Modal, type DescriptionsProps, type ModalProps } from 'antd';
+import { useEffect, useState, type ReactNode } from 'react';
 
 /** A page with its title and a line that explains it. */
 export function Page(props: {
@@ -25,6 +25,28 @@ export function PageHead(props: { readonly title: ReactNode; readonly children?:
       <h1>{props.title}</h1>
       {props.children}
     </div>
+  );
+}
+
+/** A folded section. It opens when `isWanted` becomes true, and only the user closes it. */
+export function Fold(props: {
+  readonly title: ReactNode;
+  readonly isWanted?: boolean;
+  readonly children: ReactNode;
+}): ReactNode {
+  const { title, isWanted = false, children } = props;
+  const [isOpen, setOpen] = useState(isWanted);
+  useEffect(() => {
+    if (isWanted) setOpen(true);
+  }, [isWanted]);
+  return (
+    <Collapse
+      size="small"
+      className="gap-below"
+      activeKey={isOpen ? ['only'] : []}
+      items={[{ key: 'only', label: title, children }]}
+      onChange={() => setOpen(!isOpen)}
+    />
   );
 }
 

@@ -20,7 +20,9 @@ function ConnectionStrip(): ReactNode {
       </div>
     );
   if (snapshot === undefined) return null;
-  const drLink = hasRole(account, ...OPERATOR_ROLES) ? <a href="#/promotion">{t('promotion.open')}</a> : null;
+  const drLink = hasRole(account, ...OPERATOR_ROLES) ? (
+    <a href="#/recovery/promotion">{t('promotion.open')}</a>
+  ) : null;
   if (snapshot.nodes.some(({ isDrServing }) => isDrServing))
     return (
       <div className="strip strip-warn" role="status">

@@ -5,8 +5,6 @@
 import type { Locator } from 'playwright-core';
 import { FakeClock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
-import type { DrStatus } from '#cluster/contracts/node-service.js';
-import { FIRST_EPOCH } from '#cluster/dr/epoch-state.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { ROLES } from '#cluster/schema/roles.js';
 import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
@@ -17,6 +15,7 @@ import { resetStore } from '#test/support/business/business-node.js';
 import { demoDirectory } from '#test/support/panel/qualification-site.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
+import { standbyStatus } from '#test/support/panel/standby-status.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -35,18 +34,6 @@ const OVERDUE: Alarm = {
   params: { drill: 'healthCheck' },
 };
 const SITE_DOWN: Alarm = { alarmId: 'down', code: 'primarySiteDown', severity: 'critical', params: {} };
-const ALONE: DrStatus = {
-  nodeId: 'd',
-  isDrNode: true,
-  layout: 'pair+dr',
-  own: { ...FIRST_EPOCH, wallMs: 0, isStoreReady: true },
-  peers: ['a', 'b'].map((nodeId) => ({ nodeId, silentMs: 90_000, clockAheadMs: 0, report: null })),
-  hasLeader: false,
-  outOfSyncMs: 90_000,
-  newestCallWallMs: null,
-  storeBytes: 0,
-  freeBytes: 2 ** 40,
-};
 const PHONES = [
   ['8001', '导诊台'],
   ['8002', '重症监护室'],
@@ -192,7 +179,7 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     });
     for (const method of ['deviceStatus', 'b deviceStatus', 'd deviceStatus'])
       panel.answers.set(method, { version: 1, contacts: {}, channels: {} });
-    panel.answers.set('d drStatus', ALONE);
+    panel.answers.set('d drStatus', standbyStatus());
     await panel.live.refreshDirectory();
     await seedPanel(panel, 'qualifications');
     for (const [department, subject] of [
@@ -334,7 +321,7 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
 
   it('starts a drill three clicks after login, without scrolling', async () => {
     await logIn(['dutyManager']);
-    await tap(link('演练'));
+    await tap(link('容灾'));
     await button('发起演练').first().waitFor();
     await inspect('tabs.zh-CN');
     await tap(button('发起演练').first());
@@ -376,6 +363,7 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
   it('opens on promotion while the primary site is down, where two operators promote from their phones', async () => {
     const { page, panel } = pages;
     const outage = { node: 'd', alarms: [SITE_DOWN] };
+    panel.answers.set('d drStatus', standbyStatus(600_000));
     await page.setViewportSize(PHONE);
     await logIn(['auditor'], 'overview', outage);
     await page.locator('.todo').waitFor({ state: 'attached' });

@@ -62,7 +62,7 @@ spec('held work in the panel', { deadlineMs: 120_000 }, (it) => {
     });
     assert.is(refused.statusCode, 403);
 
-    await pages.goTo('promotion');
+    await pages.goTo('recovery');
     for (const [language, text, suffix] of [
       ['zh', '录音到期销毁已暂停', '.zh-CN'],
       ['en', 'The expiry of recordings is paused', ''],

@@ -3,6 +3,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { WALL_MS } from '#test/support/panel/open-panel.js';
+import { standbyStatus } from '#test/support/panel/standby-status.js';
 import { assert, spec } from '#test/support/spec.js';
 import { exampleMembers } from '#test/support/store/example-members.js';
 
@@ -37,10 +38,11 @@ spec('the database repair in the panel', { deadlineMs: 120_000 }, (it) => {
       'storeMembers',
       exampleMembers({ a: { leaderId: '' }, b: { leaderId: 'b', voters: 'b' } }),
     );
+    panel.answers.set('d drStatus', standbyStatus());
     panel.answers.set('storeIndex', 0);
     panel.answers.set('settleStore', null);
 
-    await pages.goTo('dr-status');
+    await pages.goTo('recovery/replicas');
     const dialog = page.getByRole('dialog');
     for (const [language, name, refusal] of [
       ['zh', '查看副本并修复', '节点 A 上的配置最新'],

@@ -303,7 +303,7 @@ const FAULTS: readonly Fault[] = [
   {
     line: 'drill',
     code: 'DRILL_FAILED',
-    page: 'drills',
+    page: 'recovery',
     advice: /for the same node/,
     cause: ({ drills }) => drills.push({ ...drills[0]!, params: { node: 'b' }, state: 'failed' }),
   },
@@ -843,21 +843,21 @@ const FAULTS: readonly Fault[] = [
   {
     line: 'drill',
     code: 'NO_DRILL',
-    page: 'drills',
+    page: 'recovery',
     advice: /“Shadow drill” has not been run/,
     cause: (site) => site.drills.pop(),
   },
   {
     line: 'drill',
     code: 'NO_DRILL',
-    page: 'drills',
+    page: 'recovery',
     advice: /“Node failover” has not been run/,
     cause: (site) => (site.drills[0]!.startedWallMs = NOW - 31 * DAY_MS),
   },
   {
     line: 'drill',
     code: 'DRILL_FAILED',
-    page: 'drills',
+    page: 'recovery',
     advice: /“Node failover” failed/,
     cause: (site) => (site.drills[0]!.state = 'failed'),
   },

@@ -79,7 +79,7 @@ spec('alerts on a whole site', { deadlineMs: 280_000 }, (it) => {
       ['a', 'b', 'd'].map((id) => `${id} test alertTest`),
     );
 
-    await browser.goTo('dr-status');
+    await browser.goTo('recovery/replicas');
     await page.getByRole('button', { name: '立即校验' }).click();
     await page.getByText('在所有副本上一致').waitFor();
     await browser.screenshot('dr-status');
@@ -116,7 +116,7 @@ spec('alerts on a whole site', { deadlineMs: 280_000 }, (it) => {
     await browser.goTo('alerts');
     await page.getByText('Acknowledged by').waitFor();
     await browser.screenshot('alert-history');
-    await browser.goTo('dr-status');
+    await browser.goTo('recovery/replicas');
     await page.getByText('This node cannot reach').waitFor();
     await browser.screenshot('dr-status-site-down');
     assert.equal(

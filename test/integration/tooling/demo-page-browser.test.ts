@@ -35,7 +35,7 @@ spec('demo page', { deadlineMs: 90_000 }, (it, before) => {
     await click('Hang up');
     await click('Cut both');
     const link = await page.getByText('promote the DR site').getAttribute('href');
-    assert.is(link, 'https://127.0.0.1:8443/?demo=dutyManager&lang=en#/promotion');
+    assert.is(link, 'https://127.0.0.1:8443/?demo=dutyManager&lang=en#/recovery/promotion');
     assert.equal(await findViolations(page), []);
     await page.setViewportSize({ width: 390, height: 800 });
     assert.is(await page.evaluate('document.documentElement.scrollWidth'), 390);

@@ -89,10 +89,10 @@ export async function reachAgent(page: Page): Promise<void> {
   await untilSound(page);
 }
 
-/** Runs the tour's drill on the panel's page of drills. */
+/** Runs the tour's drill on the panel's Recovery page. */
 export async function passHealthCheck(panel: Page): Promise<void> {
   await panel
-    .locator('.ant-card', { hasText: 'Health check' })
+    .locator('.drills li', { hasText: 'Health check' })
     .getByRole('button', { name: 'Run drill' })
     .click();
   await panel.getByRole('button', { name: 'Start', exact: true }).click();

@@ -253,20 +253,20 @@ export const steps: Steps = {
     const { operator, manager, phones } = hospital;
     const patient = await callMain(hospital, KEYS.agent);
     await phones.talk(patient, DAY_AGENT.extension);
-    await operator.open('drills');
-    await operator.click('发起演练', operator.page.locator('.ant-card-head', { hasText: '整站演练' }));
+    await operator.open('recovery');
+    await operator.click('发起演练', operator.page.locator('.drills li', { hasText: '整站演练' }));
     await operator.click('申请演练');
     await operator.fill({ 申请原因: '第一周' });
     await operator.submit('提交');
     await manager.approve();
-    await operator.open('drills');
+    await operator.open('recovery');
     await operator.click('整站演练', operator.row('整站演练'));
     // The promotion follows the check and the announcement.
     await operator.page.locator('.ant-drawer .ant-steps-item-finish').nth(1).waitFor();
     await hospital.bookAtCounter(DURING_DRILL, '林华');
-    const result = await operator.readResult('drills', 'tr:has-text("整站演练") >> nth=0');
+    const result = await operator.readResult('recovery', 'tr:has-text("整站演练") >> nth=0');
     await operator.click('整站演练', operator.row('整站演练'));
-    assert.is(result, '通过', await operator.page.locator('.ant-drawer .ant-steps').innerText());
+    assert.is(result, '通过', await operator.page.locator('.ant-drawer-body').innerText());
     await patient.hears(SEAT_HZ);
     await patient.do('hangUp');
     await talkToReception(hospital);

@@ -292,6 +292,11 @@ export const SETTINGS_FORMS: Readonly<Partial<Record<ContractKey, Setup>>> = {
     edit: ({ schedule }, mark) => ({ ...schedule, time: `03:0${mark}` }),
     markOf: ({ schedule }) => lastDigit(schedule.time),
   },
+  'POST /api/recovery/targets': {
+    ...flat('rtoSeconds', 60),
+    read: 'recovery',
+    pick: ({ targets }) => targets,
+  },
   'PUT /api/ticket-settings': {
     edit: ({ targets }, mark) => ({ targets: targets.with(0, { ...targets[0], responseMinutes: mark }) }),
     markOf: ({ targets }) => targets[0].responseMinutes,

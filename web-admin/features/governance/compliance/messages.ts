@@ -138,7 +138,7 @@ export const messages = {
     zh: 'GB/T 22239-2019 8.1.10.13：定期演练应急预案。',
   },
   'complianceCheck.drill.fix': {
-    en: 'Run a shadow drill or a full-site drill under Site → Drills.',
+    en: 'Run a shadow drill or a full-site drill under Site → Recovery.',
     zh: '请在演练页执行影子演练或整站演练。',
   },
   'complianceCheck.clock': { en: 'Clock synchronisation', zh: '时钟同步' },

@@ -51,6 +51,7 @@ export const messages = {
   'report.abortedBy': { en: 'Aborted by', zh: '中止人' },
   'report.node': { en: 'Finished by node', zh: '完成节点' },
   'report.resumed': { en: 'Times resumed', zh: '续跑次数' },
+  'operation.steps': { en: 'Steps', zh: '执行步骤' },
   'report.rto': { en: 'Measured RTO', zh: '实测 RTO' },
   'report.rpo': { en: 'Measured RPO', zh: '实测 RPO' },
   'report.notMeasured': { en: 'Not measured in this operation', zh: '本次操作未测量' },

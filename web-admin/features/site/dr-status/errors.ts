@@ -4,27 +4,26 @@ import { defineErrors } from '#cluster/base/errors.js';
 export const replicaErrors = defineErrors({
   REPLICAS_SPLIT: {
     message: 'nodes {nodes} disagree on the leader or the voters of the store',
-    action: 'Repair the database on the Disaster recovery page.',
+    action: 'Repair the database on the Recovery page.',
     retryable: false,
     status: 409,
-    page: { zh: '节点 {nodes} 的数据库主节点或投票节点不一致。请在“站点 → 灾备”页修复数据库。' },
+    page: { zh: '节点 {nodes} 的数据库主节点或投票节点不一致。请在“站点 → 容灾”页修复数据库。' },
   },
   REPLICAS_WITHOUT_LEADER: {
     message: 'the members of the store have no leader',
-    action:
-      'Start the nodes that are offline. If all are running, repair the database on the Disaster recovery page.',
+    action: 'Start the nodes that are offline. If all are running, repair the database on the Recovery page.',
     retryable: false,
     status: 409,
     page: {
-      zh: '数据库没有主节点。请启动离线的节点；若所有节点均在运行，请在“站点 → 灾备”页修复数据库。',
+      zh: '数据库没有主节点。请启动离线的节点；若所有节点均在运行，请在“站点 → 容灾”页修复数据库。',
     },
   },
   REPLICAS_DIFFER: {
     message: 'the data on {nodes} differs from that of the other nodes: {tables}',
-    action: 'Repair the database on the Disaster recovery page.',
+    action: 'Repair the database on the Recovery page.',
     retryable: false,
     status: 409,
-    page: { zh: '节点 {nodes} 的数据与其他节点不一致：{tables}。请在“站点 → 灾备”页修复数据库。' },
+    page: { zh: '节点 {nodes} 的数据与其他节点不一致：{tables}。请在“站点 → 容灾”页修复数据库。' },
   },
   REPAIR_DISCARDS_ONLY: {
     message: 'node {node} has the only complete copy that can be read',

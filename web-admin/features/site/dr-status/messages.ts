@@ -2,8 +2,6 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'nav.drStatus': { en: 'Disaster recovery', zh: '灾备' },
-  'drStatus.rpo': { en: 'Current RPO', zh: '当前 RPO' },
   'drStatus.rpoHelp': {
     en: 'If the primary site were destroyed now, the DR site would lack the data of this period. It is sampled every few seconds, so shorter lags are not seen.',
     zh: '若此刻主站点全部损毁，灾备站点将缺少这段时间内的数据。每隔数秒测量一次，更短的延迟无法测出。',
@@ -12,8 +10,8 @@ export const messages = {
   'drStatus.recordings': { en: 'Recordings of finished calls', zh: '已结束通话的录音' },
   'drStatus.unknown': { en: 'Unknown', zh: '无法测量' },
   'drStatus.unknownHelp': {
-    en: 'This node cannot reach the database leader, call control or the recorders that it needs for the measurement. See the last responses below and the trend before the gap.',
-    zh: '本节点无法连接测量所需的数据库主节点、呼叫控制或录音服务。请参考下表中的最近响应时间和中断前的趋势。',
+    en: 'This node cannot reach the database leader, call control or the recorders that it needs for the measurement. See the last responses above and the trend before the gap.',
+    zh: '本节点无法连接测量所需的数据库主节点、呼叫控制或录音服务。请参考上表中的最近响应时间和中断前的趋势。',
   },
   'drStatus.underSecond': { en: '< 1 s', zh: '< 1 秒' },
   'drStatus.trend': { en: 'Replication lag in seconds, last 3 hours', zh: '复制延迟趋势（秒，最近 3 小时）' },
@@ -74,7 +72,7 @@ export const messages = {
     en: 'Calls in progress drop. The DR site promotes itself after about 25 s, if both its nodes and the witness are up. A primary site that reaches neither stops registering trunks after 10 s. Failback needs two people.',
     zh: '进行中的通话会中断。两个灾备节点和仲裁节点均在线时，约 25 秒后自动切换到灾备站点。主站点与两者均失联 10 秒后停止注册中继。回切需双人确认。',
   },
-  'drStatus.replicas': { en: 'Replicas', zh: '各节点副本' },
+  'drStatus.replicas': { en: 'Database replicas, check and repair', zh: '数据库副本、校验与修复' },
   'drStatus.role': { en: 'Database', zh: '数据库' },
   'drStatus.leader': { en: 'Leader', zh: '主节点' },
   'drStatus.follower': { en: 'Follower', zh: '从节点' },
@@ -166,24 +164,24 @@ export const messages = {
     zh: '数据库发生脑裂：节点 {nodes} 的主节点或投票节点不一致',
   },
   'alarm.storeSplit.next': {
-    en: 'Phones, agents or records may be missing on one side. Change no settings, and repair the database now under Disaster recovery.',
-    zh: '其中一方可能缺少话机、坐席或记录。请勿更改设置，并立即在“站点 → 灾备”页修复数据库。',
+    en: 'Phones, agents or records may be missing on one side. Change no settings, and repair the database now under Site → Recovery.',
+    zh: '其中一方可能缺少话机、坐席或记录。请勿更改设置，并立即在“站点 → 容灾”页修复数据库。',
   },
   'alarm.storeCopyLost': {
     en: 'The database on {nodes} is empty or does not start: changes cannot be saved',
     zh: '节点 {nodes} 的数据库为空或无法启动：无法保存更改',
   },
   'alarm.storeCopyLost.next': {
-    en: 'Calls continue, and their records wait on disk. If that node’s disk is full, free some space. Otherwise, repair the database under Disaster recovery.',
-    zh: '通话不受影响，话单暂存在磁盘上。若该节点磁盘已满，请释放空间；否则请在“站点 → 灾备”页修复数据库。',
+    en: 'Calls continue, and their records wait on disk. If that node’s disk is full, free some space. Otherwise, repair the database under Site → Recovery.',
+    zh: '通话不受影响，话单暂存在磁盘上。若该节点磁盘已满，请释放空间；否则请在“站点 → 容灾”页修复数据库。',
   },
   'alarm.snapshotDamaged': {
     en: 'The database on node {node} does not start: its snapshot is damaged',
     zh: '节点 {node} 的数据库无法启动：快照已损坏',
   },
   'alarm.snapshotDamaged.next': {
-    en: 'Calls continue. If the node is the only voter, choose “Recovery → Store → Repair a sole voter’s snapshot” at its console. Otherwise, repair the database under Disaster recovery.',
-    zh: '通话不受影响。若该节点是唯一的投票节点，请在其控制台选择“Recovery → Store → Repair a sole voter’s snapshot”；否则请在“站点 → 灾备”页修复数据库。',
+    en: 'Calls continue. If the node is the only voter, choose “Recovery → Store → Repair a sole voter’s snapshot” at its console. Otherwise, repair the database under Site → Recovery.',
+    zh: '通话不受影响。若该节点是唯一的投票节点，请在其控制台选择“Recovery → Store → Repair a sole voter’s snapshot”；否则请在“站点 → 容灾”页修复数据库。',
   },
   'alarm.snapshotRepaired': {
     en: 'Node {node} has repaired an interrupted snapshot of its database',
@@ -198,16 +196,16 @@ export const messages = {
     zh: '节点 {node} 的数据库副本与其他节点不一致：{tables}',
   },
   'alarm.replicaDiffers.next': {
-    en: 'Calls are not affected. Tell the security administrator, and repair the database under Disaster recovery.',
-    zh: '通话不受影响。请通知安全管理员，并在“站点 → 灾备”页修复数据库。',
+    en: 'Calls are not affected. Tell the security administrator, and repair the database under Site → Recovery.',
+    zh: '通话不受影响。请通知安全管理员，并在“站点 → 容灾”页修复数据库。',
   },
   'alarm.replicaCheckIncomplete': {
     en: 'The last replica check was incomplete',
     zh: '最近一次副本一致性校验未完成',
   },
   'alarm.replicaCheckIncomplete.next': {
-    en: 'When all nodes are online, check again under Disaster recovery.',
-    zh: '待所有节点在线后，在“站点 → 灾备”页重新校验。',
+    en: 'When all nodes are online, check again under Site → Recovery.',
+    zh: '待所有节点在线后，在“站点 → 容灾”页重新校验。',
   },
   'audit.replicaCheckStarted': { en: 'Started a replica check', zh: '发起副本一致性校验' },
 } satisfies TextTable;

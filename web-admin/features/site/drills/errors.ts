@@ -11,11 +11,11 @@ export const drillErrors = defineErrors({
   },
   DRILL_NEEDS_APPROVAL: {
     message: 'this drill needs two people',
-    action: 'Request it on the Drills page.',
+    action: 'Request it on the Recovery page.',
     retryable: false,
     page: {
-      en: 'This drill needs two people. Request it under Site → Drills.',
-      zh: '此演练需双人确认，请在“站点 → 演练”页面申请。',
+      en: 'This drill needs two people. Request it under Site → Recovery.',
+      zh: '此演练需双人确认，请在“站点 → 容灾”页面申请。',
     },
   },
   DRILL_BAD_DAY: {
@@ -123,7 +123,7 @@ export const drillErrors = defineErrors({
     retryable: false,
     page: {
       en: 'The restored copy differs from production ({differences}). Run the replica check on the DR page.',
-      zh: '恢复的副本与生产数据不一致（{differences}）。请在“站点 → 灾备”页执行副本一致性校验。',
+      zh: '恢复的副本与生产数据不一致（{differences}）。请在“站点 → 容灾”页执行副本一致性校验。',
     },
   },
   DRILL_TEST_CALL_FAILED: {

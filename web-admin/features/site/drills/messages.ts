@@ -2,7 +2,7 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'nav.drills': { en: 'Drills', zh: '演练' },
+  'drills.title': { en: 'Drills', zh: '演练' },
   'drill.healthCheck': { en: 'Health check', zh: '健康检查' },
   'drill.healthCheck.help': {
     en: 'Checks services, certificates, replication and key vaults, and places a test call through each node. It takes less than a minute and does not affect calls.',
@@ -28,16 +28,15 @@ export const messages = {
     zh: '正在进行整站演练：业务将切换到灾备站点后回切',
   },
   'alarm.drillAnnounced.next': {
-    en: 'Keep answering calls; some arrive on the DR line. Alarms about fenced nodes are expected. To stop it, abort it under Site → Drills.',
-    zh: '请照常接听，部分来电将从灾备线路呼入。节点被隔离的告警属正常现象。如需停止，请在“站点 → 演练”页面中止。',
+    en: 'Keep answering calls; some arrive on the DR line. Alarms about fenced nodes are expected. To stop it, abort it under Site → Recovery.',
+    zh: '请照常接听，部分来电将从灾备线路呼入。节点被隔离的告警属正常现象。如需停止，请在“站点 → 容灾”页面中止。',
   },
+  'drills.measured': { en: 'Measured', zh: '实测' },
   'drills.run': { en: 'Run drill', zh: '发起演练' },
   'drills.start': { en: 'Start', zh: '开始演练' },
   'drills.chooseNode': { en: 'Node to fail over', zh: '要切换的节点' },
-  'drills.last': { en: 'Last drill: {time}', zh: '上次演练：{time}' },
   'drills.next': { en: 'next on {time}', zh: '下次 {time}' },
-  'drills.neverRun': { en: 'This drill has not been run yet.', zh: '尚未执行过此演练。' },
-  'drills.chart': { en: 'Duration and result of recent drills', zh: '近期演练的耗时与结果' },
+  'drills.neverRun': { en: 'Never run', zh: '从未执行' },
   'drills.history': { en: 'History and reports', zh: '历史记录与报告' },
   'drills.noHistory': {
     en: 'No drill has been run yet. Start with a health check.',
@@ -191,13 +190,13 @@ export const messages = {
   'auditDetail.drillSchedule': { en: 'Period, day and time: {value}', zh: '周期、日期和时间：{value}' },
   'alarm.drillFailed': { en: 'The last drill failed: {drill}', zh: '最近一次演练失败：{drill}' },
   'alarm.drillFailed.next': {
-    en: 'Open the drill under Site → Drills, repair what it found, and repeat it.',
-    zh: '请在“站点 → 演练”页查看失败原因，排除故障后重新演练。',
+    en: 'Open the drill under Site → Recovery, repair what it found, and repeat it.',
+    zh: '请在“站点 → 容灾”页查看失败原因，排除故障后重新演练。',
   },
   'alarm.drillOverdue': { en: 'A scheduled drill is overdue: {drill}', zh: '定时演练已逾期：{drill}' },
   'alarm.drillOverdue.next': {
-    en: 'Run the drill under Site → Drills.',
-    zh: '请在“站点 → 演练”页执行该演练。',
+    en: 'Run the drill under Site → Recovery.',
+    zh: '请在“站点 → 容灾”页执行该演练。',
   },
   'fault.service': { en: '{role} ({name})', zh: '{role}（{name}）' },
   'fault.not-responding': { en: 'not responding', zh: '无响应' },

@@ -174,6 +174,7 @@ export const routes = {
             needsApproval: drill.steps === undefined,
             schedule: state?.schedule ?? null,
             revision: revisionOf(state?.schedule),
+            last: state?.recent[0] ?? null,
             nextWallMs: state?.nextWallMs ?? null,
             isPostponed: state?.isPostponed ?? false,
           };

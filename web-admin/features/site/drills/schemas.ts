@@ -2,6 +2,7 @@
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict } from '#appliance/business/base/schemas.js';
 import { requestHints } from '#cluster/base/request-hints.js';
+import { OperationView } from '../../platform/operations/schemas.js';
 import { PERIODS } from './model/drill-schedule.js';
 import { hints } from './messages.js';
 
@@ -29,6 +30,7 @@ export const DrillView = frozen(
     }),
     schedule: nullable(Schedule),
     revision: Type.String(),
+    last: nullable(OperationView),
     isPostponed: Type.Boolean({
       description: 'An earlier start is skipped, because the site is less than a day old.',
     }),

@@ -172,8 +172,8 @@ export const messages = {
     zh: '从录音索引中移除 {node}',
   },
   'finding.awaitsFailback': {
-    en: '{value} stays fenced until you fail back on the DR promotion page',
-    zh: '在“灾备切换”页回切之前，{value} 保持隔离',
+    en: '{value} stays fenced until you fail back on the Recovery page',
+    zh: '在“容灾”页回切之前，{value} 保持隔离',
   },
   'auditDetail.acceptedLoss': { en: 'Accepted loss: {value}', zh: '确认放弃：{value}' },
   'auditDetail.keepsServiceAddress': { en: 'Keeps the service address: {value}', zh: '保留虚拟IP：{value}' },

@@ -2,7 +2,7 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'nav.promotion': { en: 'DR promotion', zh: '灾备切换' },
+  'promotion.title': { en: 'DR promotion', zh: '灾备切换' },
   'promotion.phase.waiting': {
     en: 'The primary site is serving the hospital. The DR site is on standby.',
     zh: '主站点正在提供服务，灾备站点处于待命状态。',
@@ -192,7 +192,7 @@ export const messages = {
     zh: '灾备切换后有短信、外呼或 HIS 回写暂缓发送',
   },
   'alarm.workHeld.next': {
-    en: 'Open Site → DR promotion, and release them or decide not to send them.',
+    en: 'Open Site → Recovery, and release them or decide not to send them.',
     zh: '请在灾备切换页面放行，或选择不再发送。',
   },
   'audit.heldWorkReleased': { en: 'Released work held since a DR promotion', zh: '放行灾备切换后暂缓的内容' },

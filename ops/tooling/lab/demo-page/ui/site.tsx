@@ -76,7 +76,7 @@ function describeSite(demo: Demo, pair: readonly NodeView[]): ReactNode {
   const withLink = (text: string, label: string): ReactNode => (
     <>
       {text}{' '}
-      <a href={panelLink(demo, 'dutyManager', 'promotion')} target="_blank">
+      <a href={panelLink(demo, 'dutyManager', 'recovery/promotion')} target="_blank">
         {label}
       </a>
     </>

@@ -32,7 +32,7 @@ function listSteps(demo: Demo): readonly Step[] {
     // The health check covers the DR node too.
     isDrStarting
       ? { id: 'drill', note: demo.t.waitsForDr }
-      : { id: 'drill', href: panelLink(demo, 'dutyManager', 'drills') },
+      : { id: 'drill', href: panelLink(demo, 'dutyManager', 'recovery') },
   ];
   return steps.filter((step) => step !== false);
 }

@@ -20,7 +20,7 @@ const TASKS = [
   { id: 'custodians', page: 'keys', lines: ['custodians', 'recordings'] },
   { id: 'backup', page: 'backups', lines: ['backup'] },
   { id: 'alerts', page: 'alerts', lines: ['alerts'] },
-  { id: 'drill', page: 'drills', lines: ['drill'] },
+  { id: 'drill', page: 'recovery', lines: ['drill'] },
   { id: 'check', page: 'go-live', lines: [] },
 ] as const satisfies readonly Task[];
 

@@ -30,7 +30,7 @@ export const LINES = [
   { id: 'backup', page: 'backups', section: 'backup' },
   { id: 'custodians', page: 'keys', section: 'key-custodians' },
   { id: 'alerts', page: 'alerts', section: 'alert-delivery' },
-  { id: 'drill', page: 'drills', section: 'last-drill' },
+  { id: 'drill', page: 'recovery', section: 'last-drill' },
   { id: 'alarms', page: 'alerts', section: 'open-alarms' },
 ] as const;
 

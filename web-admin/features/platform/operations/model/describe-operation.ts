@@ -41,6 +41,22 @@ export function describeSeconds(ms: number, texts: OperationTexts): string {
   return texts.find('common.seconds', { count }) ?? count;
 }
 
+export type Measure = 'rtoMs' | 'rpoMs';
+
+export function findMeasured({ steps }: Pick<Operation, 'steps'>, measure: Measure): number | undefined {
+  return steps.map(({ findings }) => findings?.[measure]).findLast((value) => typeof value === 'number');
+}
+
+/** Returns `RTO 36 s · RPO 0.4 s`, or as much of it as the operation has measured. */
+export function describeMeasured(operation: Pick<Operation, 'steps'>, texts: OperationTexts): string {
+  const describe = (name: string, ms: number | undefined) =>
+    ms === undefined ? [] : [`${name} ${describeSeconds(ms, texts)}`];
+  return [
+    ...describe('RTO', findMeasured(operation, 'rtoMs')),
+    ...describe('RPO', findMeasured(operation, 'rpoMs')),
+  ].join(' · ');
+}
+
 export function describeElapsed(ms: number, texts: OperationTexts): string {
   return elapsedText(ms, (count) => texts.find('common.seconds', { count }) ?? count);
 }

@@ -9,10 +9,11 @@ import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Fold } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { describeStep } from '../model/describe-operation.ts';
+import { describeMeasured, describeStep } from '../model/describe-operation.ts';
 import { ReportButtons } from './report-buttons.tsx';
 import { useOperationTexts } from './use-operation-texts.ts';
 import { usePerson } from '#web-admin/ui/use-person.ts';
@@ -129,9 +130,12 @@ export function OperationSummary({ operation }: { readonly operation: Operation 
 export function OperationProgress(props: {
   readonly operationId: string;
   readonly onFinished?: () => void;
+  /** Folds the steps once the operation has passed. */
+  readonly isFolded?: boolean;
 }): ReactNode {
-  const { operationId, onFinished } = props;
+  const { operationId, onFinished, isFolded = false } = props;
   const t = useTexts();
+  const texts = useOperationTexts();
   const query = useApi('GET /api/operations/:operationId', {
     params: { operationId },
     refetchInterval: ({ state }) => (state.data?.endedWallMs === undefined ? POLL_INTERVAL_MS : false),
@@ -143,11 +147,18 @@ export function OperationProgress(props: {
     // The callback is not a dependency: it is called once for each operation.
   }, [isFinished, operationId]);
   if (operation === undefined) return <QueryResult query={query}>{() => null}</QueryResult>;
+  const steps = <StepList steps={operation.steps} />;
+  const measured = describeMeasured(operation, texts);
   return (
     <>
       {isError ? <Notice type="info" title={t('operation.reconnecting')} /> : null}
       <OperationSummary operation={operation} />
-      <StepList steps={operation.steps} />
+      {measured !== '' && (
+        <p>
+          <b>{measured}</b>
+        </p>
+      )}
+      {isFolded && operation.state === 'passed' ? <Fold title={t('operation.steps')}>{steps}</Fold> : steps}
     </>
   );
 }

@@ -14,7 +14,7 @@ export function DrillTodos(): ReactNode {
     .map(({ alarmId, params: { drill = '' } }) => (
       <Todo
         key={alarmId}
-        path="drills"
+        path="recovery"
         action={`drill.${drill}`}
         text={t('todo.drill', { drill: codeText(t, 'drill', drill) })}
       />

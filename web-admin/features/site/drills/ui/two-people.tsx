@@ -21,7 +21,7 @@ interface Props {
 
 const POLL_INTERVAL_MS = 1500;
 const VALID_HOURS = 1;
-const ACTIONS: readonly string[] = ['promote', 'promoteOverride', 'failback', 'fullSite'];
+export const DR_ACTIONS: readonly string[] = ['promote', 'promoteOverride', 'failback', 'fullSite'];
 
 function Request({
   action,
@@ -56,14 +56,19 @@ function Request({
   );
 }
 
+export function useApprovals(isEnabled = true) {
+  const { account } = useSite();
+  return useApi('GET /api/approvals', {
+    query: { limit: 50 },
+    refetchInterval: POLL_INTERVAL_MS,
+    enabled: isEnabled && hasRole(account, ...APPROVAL_READERS),
+  });
+}
+
 export function TwoPeople(props: Props): ReactNode {
   const { action, subject, onDecided } = props;
   const { account } = useSite();
-  const approvals = useApi('GET /api/approvals', {
-    query: { limit: 50 },
-    refetchInterval: POLL_INTERVAL_MS,
-    enabled: hasRole(account, ...APPROVAL_READERS),
-  });
+  const approvals = useApprovals();
   const again = (): void => void approvals.refetch();
   const decided = (): void => {
     again();
@@ -73,7 +78,7 @@ export function TwoPeople(props: Props): ReactNode {
     approvals.data?.filter(
       ({ kind, state, subject: node }) =>
         state === 'pending' &&
-        (action === 'declareLost' ? kind === action && node === subject : ACTIONS.includes(kind)),
+        (action === 'declareLost' ? kind === action && node === subject : DR_ACTIONS.includes(kind)),
     ) ?? [];
   return (
     <>

@@ -1,21 +1,20 @@
-/** Page that starts and schedules drills, and lists all operations with their reports. */
-import { Button, Card, Col, Drawer, Flex, Row, Segmented } from 'antd';
+/** The drills with their schedules, and the history of all operations with their reports. */
+import { Button, Card, Drawer, Flex, Segmented } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { Operation } from '#ops/runner/plan.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { Page } from '#web-admin/ui/layout.tsx';
+import { Fold } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable } from '#web-admin/ui/table.tsx';
-import { minuteText } from '#cluster/base/formats.ts';
 import { usePageAction } from '#web-admin/ui/page-action.tsx';
-import { describeKind } from '../../../platform/operations/model/describe-operation.ts';
+import { describeKind, describeMeasured } from '../../../platform/operations/model/describe-operation.ts';
 import {
   OperationPreview,
   OperationProgress,
@@ -25,12 +24,10 @@ import { ReportButtons } from '../../../platform/operations/ui/report-buttons.ts
 import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
 import { TwoPeople } from './two-people.tsx';
 import type { DrillView } from '../schemas.ts';
-import { HistoryChart } from './history-chart.tsx';
 import { ScheduleDialog, scheduleText } from './schedule-dialog.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
 const REFRESH_MS = 5000;
-const CHART_BARS = 30;
 /** The page size of `GET /api/operations`. */
 const PAGE_SIZE = 100;
 const DRAWER_WIDTH = 640;
@@ -65,7 +62,7 @@ function StartDrawer(props: {
   );
   return (
     <Drawer open size={DRAWER_WIDTH} title={codeText(t, 'drill', kind)} footer={footer} onClose={onClose}>
-      <p className="hint">{codeText(t, 'drill', `${kind}.help`)}</p>
+      <p>{codeText(t, 'drill', `${kind}.help`)}</p>
       {choices.length < 2 ? null : (
         <Segmented
           className="gap-below"
@@ -78,71 +75,68 @@ function StartDrawer(props: {
           onChange={setChoice}
         />
       )}
-      <OperationPreview kind={kind} params={params} />
+      <Fold title={t('operation.steps')}>
+        <OperationPreview kind={kind} params={params} />
+      </Fold>
     </Drawer>
   );
 }
 
-function DrillCard(props: {
+function DrillRow(props: {
   readonly drill: DrillView;
   readonly onOpen: () => void;
+  readonly onShow: (operation: Shown) => void;
   readonly onScheduled: () => void;
 }): ReactNode {
-  const { drill, onOpen, onScheduled } = props;
-  const { kind, schedule, nextWallMs, isPostponed, choices } = drill;
+  const { drill, onOpen, onShow, onScheduled } = props;
+  const { kind, schedule, nextWallMs, isPostponed, choices, last } = drill;
   const i18n = useI18n();
-  const { t } = i18n;
-  const { settings } = useSite();
-  const [isEditing, setEditing] = useState(false);
-  const { data = [] } = useApi('GET /api/operations', { query: { kind }, refetchInterval: REFRESH_MS });
-  const finished = data.filter(({ endedWallMs }) => endedWallMs !== undefined).slice(0, CHART_BARS);
-  const [last] = finished;
+  const { t, minute } = useTranslator();
   const mayStart = useHasRole(...OPERATOR_ROLES);
   usePageAction(`drill.${kind}`, onOpen, mayStart && choices.length > 0);
-  const open = (
-    <Button type="primary" disabled={choices.length === 0} onClick={onOpen}>
-      {t('drills.run')}
-    </Button>
-  );
   return (
-    <Card title={codeText(t, 'drill', kind)} extra={mayStart ? open : null} style={{ height: '100%' }}>
-      <p className="hint">{codeText(t, 'drill', `${kind}.help`)}</p>
-      <p>
+    <li>
+      <b>{codeText(t, 'drill', kind)}</b>
+      <span>
+        {last === null ? (
+          schedule !== null && t('drills.neverRun')
+        ) : (
+          <SmallButton type="link" onClick={() => onShow(last)}>
+            <OperationState state={last.state} /> {minute(last.startedWallMs)}
+          </SmallButton>
+        )}
+      </span>
+      <span>
         {schedule === null ? t('drills.scheduleUnknown') : scheduleText(i18n, schedule)}
-        {nextWallMs === null
-          ? null
-          : ` · ${t(isPostponed ? 'drills.first' : 'drills.next', { time: minuteText(nextWallMs, settings.zone) })}`}{' '}
-        {mayStart && schedule !== null ? (
-          <SmallButton onClick={() => setEditing(true)}>{t('drills.editSchedule')}</SmallButton>
-        ) : null}
-      </p>
-      {last === undefined ? (
-        <p className="hint">{t('drills.neverRun')}</p>
-      ) : (
-        <>
-          <p>
-            {t('drills.last', { time: timeText(last.startedWallMs, settings.zone, true) })}{' '}
-            <OperationState state={last.state} />
-          </p>
-          <HistoryChart operations={finished} />
-        </>
+        {nextWallMs !== null &&
+          ` · ${t(isPostponed ? 'drills.first' : 'drills.next', { time: minute(nextWallMs) })}`}
+      </span>
+      {mayStart && schedule !== null && (
+        <DialogButton size="small" label={t('drills.editSchedule')} onClosed={onScheduled}>
+          {(close) => (
+            <ScheduleDialog kind={kind} schedule={schedule} revision={drill.revision} onClose={close} />
+          )}
+        </DialogButton>
       )}
-      {isEditing && schedule !== null ? (
-        <ScheduleDialog
-          kind={kind}
-          schedule={schedule}
-          revision={drill.revision}
-          onClose={() => {
-            setEditing(false);
-            onScheduled();
-          }}
-        />
-      ) : null}
-    </Card>
+      {mayStart && (
+        <SmallButton disabled={choices.length === 0} onClick={onOpen}>
+          {t('drills.run')}
+        </SmallButton>
+      )}
+    </li>
   );
 }
 
-function History({ onShow }: { readonly onShow: (operation: Shown) => void }): ReactNode {
+function ProgressDrawer({ shown, close }: { readonly shown: Shown; readonly close: () => void }): ReactNode {
+  return (
+    <Drawer open size={DRAWER_WIDTH} title={describeKind(shown, useOperationTexts())} onClose={close}>
+      <OperationProgress isFolded operationId={shown.operationId} />
+    </Drawer>
+  );
+}
+
+export function History(): ReactNode {
+  const [shown, setShown] = useState<Shown>();
   const { t, elapsed } = useTranslator();
   const texts = useOperationTexts();
   const [before, setBefore] = useState<string>();
@@ -151,7 +145,7 @@ function History({ onShow }: { readonly onShow: (operation: Shown) => void }): R
     refetchInterval: REFRESH_MS,
   });
   const show = (operation: Operation, label: string): ReactNode => (
-    <SmallButton type="link" onClick={() => onShow(operation)}>
+    <SmallButton type="link" onClick={() => setShown(operation)}>
       {label}
     </SmallButton>
   );
@@ -166,7 +160,7 @@ function History({ onShow }: { readonly onShow: (operation: Shown) => void }): R
     </Flex>
   );
   return (
-    <Card size="small" className="gap-above" title={t('drills.history')} extra={pages}>
+    <Card size="small" title={t('drills.history')} extra={pages}>
       {running === undefined ? null : (
         <Notice
           type="info"
@@ -184,6 +178,7 @@ function History({ onShow }: { readonly onShow: (operation: Shown) => void }): R
           column(t('report.started'), (one) => timeText(one.startedWallMs, texts.zone, true)),
           column(t('drills.operation'), (one) => show(one, describeKind(one, texts))),
           column(t('report.result'), (one) => <OperationState state={one.state} />),
+          column(t('drills.measured'), (one) => describeMeasured(one, texts)),
           column(t('common.duration'), ({ startedWallMs, endedWallMs }) =>
             endedWallMs === undefined ? '' : elapsed(endedWallMs - startedWallMs),
           ),
@@ -191,48 +186,55 @@ function History({ onShow }: { readonly onShow: (operation: Shown) => void }): R
           column(t('drills.report'), (one) => <ReportButtons operation={one} />),
         ]}
       />
+      {shown !== undefined && <ProgressDrawer shown={shown} close={() => setShown(undefined)} />}
     </Card>
   );
 }
 
-export default function DrillsPage(): ReactNode {
+/** @param props.children Renders what comes above the list, which may open a drill too. */
+export function Drills(props: {
+  readonly children: (
+    drills: readonly DrillView[] | undefined,
+    open: (drill: DrillView) => void,
+  ) => ReactNode;
+}): ReactNode {
   const t = useTexts();
-  const texts = useOperationTexts();
   const [starting, setStarting] = useState<DrillView>();
   const [shown, setShown] = useState<Shown>();
   const query = useApi('GET /api/drills', { refetchInterval: REFRESH_MS });
+  const reload = (): void => void query.refetch();
   const close = (): void => {
     setStarting(undefined);
     setShown(undefined);
+    reload();
   };
   return (
-    <Page title={t('nav.drills')}>
-      <QueryResult query={query}>
-        {(drills) => (
-          <Row gutter={[14, 14]}>
-            {drills.map((drill) => (
-              <Col key={drill.kind} xs={24} lg={12}>
-                <DrillCard
-                  drill={drill}
-                  onOpen={() => {
-                    setStarting(drill);
-                  }}
-                  onScheduled={() => void query.refetch()}
-                />
-              </Col>
-            ))}
-          </Row>
-        )}
-      </QueryResult>
-      <History onShow={setShown} />
-      {starting === undefined || shown !== undefined ? null : (
+    <>
+      {props.children(query.data, setStarting)}
+      <Card size="small" className="gap-below" title={t('drills.title')}>
+        <QueryResult query={query}>
+          {(drills) => (
+            <ul className="plain drills">
+              {drills
+                // A drill that the layout does not allow stays listed while it has a schedule to switch off.
+                .filter(({ choices, nextWallMs }) => choices.length > 0 || nextWallMs !== null)
+                .map((drill) => (
+                  <DrillRow
+                    key={drill.kind}
+                    drill={drill}
+                    onOpen={() => setStarting(drill)}
+                    onShow={setShown}
+                    onScheduled={reload}
+                  />
+                ))}
+            </ul>
+          )}
+        </QueryResult>
+      </Card>
+      {starting !== undefined && shown === undefined && (
         <StartDrawer drill={starting} onStarted={setShown} onClose={close} />
       )}
-      {shown === undefined ? null : (
-        <Drawer open size={DRAWER_WIDTH} title={describeKind(shown, texts)} onClose={close}>
-          <OperationProgress operationId={shown.operationId} />
-        </Drawer>
-      )}
-    </Page>
+      {shown !== undefined && <ProgressDrawer shown={shown} close={close} />}
+    </>
   );
 }

@@ -1,15 +1,16 @@
-/** Page for DR promotion and failback: the evidence, the two confirmations, and the progress. Needs no quorum. */
+/** DR promotion and failback: the evidence, the two confirmations, and the progress. Needs no quorum. */
 import { Card, Col, Row, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
-import { FactList, PageHead } from '#web-admin/ui/layout.tsx';
+import { FactList, Fold } from '#web-admin/ui/layout.tsx';
+import { useLivePart } from '#web-admin/ui/live.ts';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { OperationPreview, OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
 import type { PromotionView } from '../schemas.ts';
 import { HeldWork } from './held-work.tsx';
-import { TwoPeople } from '../../drills/ui/two-people.tsx';
+import { DR_ACTIONS, TwoPeople, useApprovals } from '../../drills/ui/two-people.tsx';
 import { TwoPeopleHelp } from '../../../platform/accounts/ui/confirmations.tsx';
 
 interface Props {
@@ -20,6 +21,8 @@ const POLL_INTERVAL_MS = 1500;
 const STATE_COLORS: Readonly<Record<string, string>> = { silent: 'red', replica: 'green', voter: 'green' };
 
 const seconds = (ms: number): string => String(Math.round(ms / 1000));
+
+const isSilent = ({ nodes }: PromotionView): boolean => nodes.every(({ state }) => state === 'silent');
 
 function PrimaryNode({ node }: { readonly node: PromotionView['nodes'][number] }): ReactNode {
   const t = useTexts();
@@ -98,9 +101,9 @@ function refusalText(t: Texts, refusal: NonNullable<PromotionView['refusal']>): 
 
 function Decision({ view }: Props): ReactNode {
   const t = useTexts();
-  const { action, refusal, drNodeId, isAutomatic, hasQuorum, nodes } = view;
+  const { action, refusal, drNodeId, isAutomatic, hasQuorum } = view;
   // While the primary site is silent, only an incomplete replica needs the override.
-  const isSiteSilent = !hasQuorum && nodes.every(({ state }) => state === 'silent');
+  const isSiteSilent = !hasQuorum && isSilent(view);
   const advice = action === 'promoteOverride' && isSiteSilent ? 'incomplete' : action;
   return (
     <Card size="small" title={t('promotion.decision')} className="gap-below">
@@ -112,10 +115,10 @@ function Decision({ view }: Props): ReactNode {
   );
 }
 
-function Promotion({ view }: Props): ReactNode {
+function Details({ view }: Props): ReactNode {
   const t = useTexts();
   const { phase, action, clockErrorMs, operationId } = view;
-  const isSiteSilent = phase === 'waiting' && view.nodes.every(({ state }) => state === 'silent');
+  const isSiteSilent = phase === 'waiting' && isSilent(view);
   const severity = phase === 'waiting' ? 'success' : 'warning';
   return (
     <>
@@ -128,38 +131,48 @@ function Promotion({ view }: Props): ReactNode {
       )}
       <Row gutter={16}>
         <Col xs={24} lg={12}>
-          {/* The store is down while it is being promoted. */}
-          {view.epoch > 0 && phase !== 'promoting' && <HeldWork />}
           <Evidence view={view} />
           {phase === 'promoting' ? null : <Decision view={view} />}
         </Col>
         <Col xs={24} lg={12}>
           <Trunks view={view} />
-          <Card
-            size="small"
-            className="gap-below"
-            title={t(operationId === null ? 'promotion.plan' : 'promotion.latest')}
-          >
-            {operationId === null ? (
-              <OperationPreview kind={action === 'failback' ? 'failback' : 'promotion'} params={{}} />
-            ) : (
-              <OperationProgress operationId={operationId} />
-            )}
-          </Card>
+          {operationId !== null && (
+            <Card size="small" className="gap-below" title={t('promotion.latest')}>
+              <OperationProgress isFolded operationId={operationId} />
+            </Card>
+          )}
+          <Fold title={t('promotion.plan')}>
+            <OperationPreview kind={action === 'failback' ? 'failback' : 'promotion'} params={{}} />
+          </Fold>
         </Col>
       </Row>
     </>
   );
 }
 
-export default function PromotionPage(): ReactNode {
+/** Returns whether the site has left standby, or a request waits for its second person. */
+export function useIsPromotionUrgent(enabled: boolean): boolean {
+  const { data: view } = useApi('GET /api/promotion', { enabled, refetchInterval: POLL_INTERVAL_MS });
+  const isDown = useLivePart(
+    ({ snapshot }) => snapshot?.alarms.some(({ code }) => code === 'primarySiteDown') === true,
+  );
+  const { data: approvals = [] } = useApprovals(enabled);
+  const isRequested = approvals.some(({ kind, state }) => state === 'pending' && DR_ACTIONS.includes(kind));
+  return isDown || isRequested || (view !== undefined && (view.phase !== 'waiting' || isSilent(view)));
+}
+
+export function Promotion({ isWanted }: { readonly isWanted: boolean }): ReactNode {
   const t = useTexts();
-  const query = useApi('GET /api/promotion', { refetchInterval: POLL_INTERVAL_MS });
+  const query = useApi('GET /api/promotion');
+  const { data: view } = query;
   return (
     <>
-      <PageHead title={t('nav.promotion')} />
-      <QueryResult query={query}>{(view) => <Promotion view={view} />}</QueryResult>
-      <TwoPeopleHelp />
+      {/* The store is down while it is being promoted. */}
+      {view !== undefined && view.epoch > 0 && view.phase !== 'promoting' && <HeldWork />}
+      <Fold title={t('promotion.title')} isWanted={isWanted}>
+        <QueryResult query={query}>{(known) => <Details view={known} />}</QueryResult>
+        <TwoPeopleHelp />
+      </Fold>
     </>
   );
 }
