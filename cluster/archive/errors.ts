@@ -10,7 +10,7 @@ export const archiveErrors = defineErrors({
   },
   ARCHIVE_DISK_FULL: {
     message: 'the disk has no room for archive files outside its reserve',
-    action: 'Enlarge the disk, or move older recordings to S3 on the Recording storage page.',
+    action: 'Enlarge the disk, or move older recordings to S3 on the Storage page.',
     retryable: true,
     note: 'The disk has no room for an archive file outside its reserve of 5 %, at most 2 GiB.',
   },

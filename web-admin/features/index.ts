@@ -22,9 +22,9 @@ export { addresses } from './site/addresses/feature.js';
 export { drStatus } from './site/dr-status/feature.js';
 export { promotion } from './site/promotion/feature.js';
 export { backups } from './site/backups/feature.js';
+export { endOfSupport } from './site/end-of-support/feature.js';
 export { upgrade } from './site/upgrade/feature.js';
 export { recovery } from './site/recovery/feature.js';
-export { endOfSupport } from './site/end-of-support/feature.js';
 export { monitoring } from './site/monitoring/feature.js';
 export { nodes } from './site/nodes/feature.js';
 

@@ -12,7 +12,6 @@ export { backups } from '../features/site/backups/ui/feature.ts';
 export { network } from '../features/site/network/ui/feature.ts';
 export { siteSettings } from '../features/site/site-settings/ui/feature.ts';
 export { upgrade } from '../features/site/upgrade/ui/feature.ts';
-export { endOfSupport } from '../features/site/end-of-support/ui/feature.ts';
 export { monitoring } from '../features/site/monitoring/ui/feature.ts';
 export { nodes } from '../features/site/nodes/ui/feature.ts';
 
@@ -24,7 +23,6 @@ export { calendar } from '../features/telephony/calendar/ui/feature.ts';
 export { flows } from '../features/telephony/flows/ui/feature.ts';
 export { calls } from '../features/telephony/calls/ui/feature.ts';
 
-export { recordingStorage } from '../features/recording/recording-storage/ui/feature.ts';
 export { retention } from '../features/recording/retention/ui/feature.ts';
 export { recordings } from '../features/recording/recordings/ui/feature.ts';
 

@@ -24,12 +24,12 @@ export const archiveErrors = defineErrors({
   },
   RECORDING_DISK_FULL: {
     message: 'the disk has no room for recordings outside its reserve',
-    action: 'Enlarge the disk, or move older recordings to S3 on the Recording storage page.',
+    action: 'Enlarge the disk, or move older recordings to S3 on the Storage page.',
     retryable: true,
   },
   RECORDING_S3_FAILED: {
     message: 'cannot use the S3 server: {problem}',
-    action: 'Check the server, and test the settings on the Recording storage page.',
+    action: 'Check the server, and test the settings on the Storage page.',
     retryable: true,
     page: {
       en: 'The S3 request failed. Check the endpoint, the bucket and the keys ({message}).',

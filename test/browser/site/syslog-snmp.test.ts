@@ -21,7 +21,7 @@ spec('syslog, SNMP and the end of support in the browser', { deadlineMs: 120_000
       store: null,
     });
     for (const [route, text] of [
-      ['end-of-support', '2028-06-30'],
+      ['upgrade', '2028-06-30'],
       ['syslog-snmp', 'logs.example:6514'],
     ] as const) {
       await pages.goTo(route);

@@ -687,7 +687,7 @@ const FAULTS: readonly Fault[] = [
   {
     line: 'recordings',
     code: 'DRILL_RECORDINGS_BEHIND',
-    page: 'recording-storage',
+    page: 'storage',
     advice: /waiting 3600 s/,
     cause: (site) => (site.recordingWaitMs = HOUR_MS),
   },

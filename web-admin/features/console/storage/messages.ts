@@ -3,8 +3,8 @@ import type { TextTable } from '#cluster/base/text-table.js';
 
 const FIXES = {
   recordings: {
-    en: 'Set up S3 or move recordings to it sooner (Site → Storage → Recording storage), or enlarge the disk.',
-    zh: '请在“站点 → 存储空间 → 录音存储”页配置 S3 或缩短迁移天数，或扩容磁盘。',
+    en: 'Set up S3 or move recordings to it sooner (Site → Storage), or enlarge the disk.',
+    zh: '请在“站点 → 存储空间”页配置 S3 或缩短迁移天数，或扩容磁盘。',
   },
   backups: {
     en: 'Keep fewer backups on the nodes (Site → Backups), or enlarge the disk.',

@@ -7,8 +7,8 @@ export const messages = {
     zh: '节点 {node} 的磁盘没有空间存放归档文件',
   },
   'alarm.archiveDiskFull.next': {
-    en: 'Enlarge the disk, or move older recordings to S3 on the Recording storage page. Calls continue, and records stay in the database until then.',
-    zh: '请扩容磁盘，或在“录音存储”页面将较早的录音转存到 S3。通话不受影响；在此之前，记录仍保留在数据库中。',
+    en: 'Enlarge the disk, or move older recordings to S3 on the Storage page. Calls continue, and records stay in the database until then.',
+    zh: '请扩容磁盘，或在“存储空间”页面将较早的录音转存到 S3。通话不受影响；在此之前，记录仍保留在数据库中。',
   },
   'alarm.archiveFileMissing': {
     en: 'Node {node} lacks an intact copy of an archive file',

@@ -238,8 +238,8 @@ export const messages = {
     zh: '节点 {node} 的录音存储空间即将耗尽',
   },
   'alarm.recorder.recordingDiskLow.next': {
-    en: 'Add disk space, or move older recordings to S3 under Site → Storage → Recording storage.',
-    zh: '请扩容磁盘，或在“站点 → 存储空间 → 录音存储”页将较早的录音迁移到 S3。',
+    en: 'Add disk space, or move older recordings to S3 under Site → Storage.',
+    zh: '请扩容磁盘，或在“站点 → 存储空间”页将较早的录音迁移到 S3。',
   },
   'alarm.recorder.recordingDiskFull': {
     en: 'Node {node} cannot write recordings to its disk',
@@ -270,8 +270,8 @@ export const messages = {
     zh: '节点 {node} 的录音尚未复制到所有其他节点',
   },
   'alarm.recorder.recordingReplicationBehind.next': {
-    en: 'Check the WAN and the other nodes’ disks. See Recording storage for the backlog.',
-    zh: '请检查广域网和其他节点的磁盘。积压情况见“站点 → 存储空间 → 录音存储”页。',
+    en: 'Check the WAN and the other nodes’ disks. See Site → Storage for the backlog.',
+    zh: '请检查广域网和其他节点的磁盘。积压情况见“站点 → 存储空间”页。',
   },
   'alarm.recorder.recordingCorrupt': {
     en: 'A recording on node {node} is damaged, and no intact copy has been found yet',
@@ -294,8 +294,8 @@ export const messages = {
     zh: '节点 {node} 无法使用 S3 存储',
   },
   'alarm.recorder.recordingS3Failing.next': {
-    en: 'Recordings stay on the local disk. Check the server, and test its settings under Site → Storage → Recording storage.',
-    zh: '录音仍保留在本地磁盘。请检查 S3 服务器，并在“站点 → 存储空间 → 录音存储”页测试其配置。',
+    en: 'Recordings stay on the local disk. Check the server, and test its settings under Site → Storage.',
+    zh: '录音仍保留在本地磁盘。请检查 S3 服务器，并在“站点 → 存储空间”页测试其配置。',
   },
   'alarm.recorder.recordingIndexBehind': {
     en: 'New recordings of node {node} cannot be searched yet',

@@ -2,26 +2,19 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'nav.recordingStorage': { en: 'Recording storage', zh: '录音存储' },
-  'storage.help': {
-    en: 'Each node keeps an encrypted copy of every recording. Part of each disk is reserved for the database and call records, and is not counted as free.',
-    zh: '每个节点都保存全部录音的加密副本。每块磁盘都为数据库和通话记录预留了部分空间，该部分不计入可用空间。',
-  },
   'storage.node': { en: 'Node {node}', zh: '节点 {node}' },
   'storage.unreachable': { en: 'The recorder is not responding', zh: '录音服务无响应' },
   'storage.used': { en: 'Recordings on disk', zh: '本地录音占用' },
   'storage.free': { en: 'Free for recordings', zh: '录音可用空间' },
-  'storage.toNode': { en: 'Copy to node {node}', zh: '复制到节点 {node}' },
+  'storage.toNode': { en: 'Recordings to node {node}', zh: '录音复制到节点 {node}' },
   'storage.toS3': { en: 'Move to S3', zh: '迁移到 S3' },
   'storage.upToDate': { en: 'Up to date', zh: '无积压' },
   'storage.backlog': {
     en: 'Parts waiting: {parts} ({size}), the oldest for {age}',
     zh: '积压 {parts} 段（{size}），最长已等待 {age}',
   },
-  'storage.daily': { en: 'Recordings added per day', zh: '每日新增录音' },
-  'storage.nothingYet': { en: 'No recordings have been stored yet.', zh: '尚无录音。' },
 
-  'storage.s3': { en: 'S3 storage', zh: 'S3 对象存储' },
+  'storage.s3': { en: 'Recording storage in S3', zh: '录音存储：S3 对象存储' },
   'storage.noS3': {
     en: 'S3 is not configured, so all recordings stay on the local disks.',
     zh: '未配置 S3，全部录音保存在本地磁盘。',

@@ -72,11 +72,11 @@ export const drillErrors = defineErrors({
   },
   DRILL_RECORDINGS_BEHIND: {
     message: 'recordings of node {node} have been waiting {seconds} s to be copied to {target}',
-    action: 'Check the Recording storage page.',
+    action: 'Check the Storage page.',
     retryable: false,
     page: {
-      en: 'Recordings of node {node} have been waiting {seconds} s to be copied to {target}. Check Site → Storage → Recording storage.',
-      zh: '节点 {node} 的录音等待复制到 {target} 已达 {seconds} 秒。请查看“站点 → 存储空间 → 录音存储”页。',
+      en: 'Recordings of node {node} have been waiting {seconds} s to be copied to {target}. Check Site → Storage.',
+      zh: '节点 {node} 的录音等待复制到 {target} 已达 {seconds} 秒。请查看“站点 → 存储空间”页。',
     },
     note: 'Recordings have been waiting more than 5 minutes to be copied to another node.',
   },

@@ -1,7 +1,7 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'nav.endOfSupport': { en: 'End of support', zh: '支持期限' },
+  'endOfSupport.title': { en: 'End of support', zh: '支持期限' },
   'endOfSupport.help': {
     en: 'A part keeps working after its date, but gets no more security fixes. The dates are those of Debian LTS and of the Node.js release schedule, as known to this release.',
     zh: '到期后组件仍可运行，但不再获得安全更新。日期取自本版本发布时的 Debian LTS 计划和 Node.js 发布计划。',

@@ -26,7 +26,7 @@ export const LINES = [
   { id: 'firewall', page: 'nodes', section: 'firewall' },
   { id: 'theft', page: 'hardware', section: 'stolen-server' },
   { id: 'store', page: 'nodes', section: 'store' },
-  { id: 'recordings', page: 'recording-storage', section: 'recordings' },
+  { id: 'recordings', page: 'storage', section: 'recordings' },
   { id: 'backup', page: 'backups', section: 'backup' },
   { id: 'custodians', page: 'keys', section: 'key-custodians' },
   { id: 'alerts', page: 'alerts', section: 'alert-delivery' },

@@ -10,10 +10,13 @@ import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { RecorderState } from '../../../recording/recording-storage/ui/recorder-state.tsx';
+import { S3Settings } from '../../../recording/recording-storage/ui/s3-settings.tsx';
 import type { BackupGap, DiskUse, StorageView } from '../schemas.ts';
 import { ALARM_DAYS, fixOf, KINDS, type Kind } from '../model/forecast.ts';
 
 const REFRESH_MS = 30_000;
+const RECORDERS_REFRESH_MS = 5000;
 const BACKUP_COLOURS = { none: 'red', waiting: 'gold', unknown: 'gold', copied: 'cyan' } as const;
 
 const isLow = ({ daysLeft }: DiskUse): boolean => daysLeft !== null && daysLeft <= ALARM_DAYS;
@@ -33,13 +36,18 @@ function Outlook({ disk }: { readonly disk: DiskUse }): ReactNode {
   });
 }
 
-function NodeCard({ nodeId, disk }: StorageView['nodes'][number]): ReactNode {
+function NodeCard({
+  nodeId,
+  disk,
+  children,
+}: StorageView['nodes'][number] & { readonly children: ReactNode }): ReactNode {
   const { t, minute } = useTranslator();
   const title = t('storage.node', { node: nodeId.toUpperCase() });
   if (disk === null)
     return (
       <Card size="small" title={title}>
         {t('diskUse.unmeasured')}
+        {children}
       </Card>
     );
   const { totalBytes, freeBytes, reservedBytes, recordingVolumeFreeBytes, bytes } = disk;
@@ -62,6 +70,7 @@ function NodeCard({ nodeId, disk }: StorageView['nodes'][number]): ReactNode {
       <div>{used}</div>
       {recordingVolumeFreeBytes !== null &&
         t('diskUse.volume', { used: bytesText(bytes.recordings), free: bytesText(recordingVolumeFreeBytes) })}
+      {children}
     </Card>
   );
 }
@@ -83,17 +92,19 @@ function UseByKind({ disk }: { readonly disk: DiskUse }): ReactNode {
         />
       </Col>
       <Col xs={24} lg={15}>
-        <Chart
-          type="bar"
-          height={300}
-          label={t('diskUse.chart')}
-          categories={history.map(({ day }) => day.slice(5))}
-          series={KINDS.map((kind) => ({
-            name: t(`storageKind.${kind}`),
-            data: history.map((one) => one.bytes[kind]),
-          }))}
-          format={bytesText}
-        />
+        {history.length > 1 && (
+          <Chart
+            type="bar"
+            height={300}
+            label={t('diskUse.chart')}
+            categories={history.map(({ day }) => day.slice(5))}
+            series={KINDS.map((kind) => ({
+              name: t(`storageKind.${kind}`),
+              data: history.map((one) => one.bytes[kind]),
+            }))}
+            format={bytesText}
+          />
+        )}
       </Col>
     </Row>
   );
@@ -117,6 +128,7 @@ function BackupState({ gap }: { readonly gap: BackupGap }): ReactNode {
 
 function Storage({ nodes, backupTarget, backups }: StorageView): ReactNode {
   const { t, word } = useTranslator();
+  const recorders = useApi('GET /api/recording-storage', { refetchInterval: RECORDERS_REFRESH_MS });
   const [chosenId, choose] = useState<string>();
   const measured = nodes.flatMap(({ nodeId, disk }) => (disk === null ? [] : { nodeId, disk }));
   const low = measured.filter(({ disk }) => isLow(disk));
@@ -141,7 +153,13 @@ function Storage({ nodes, backupTarget, backups }: StorageView): ReactNode {
       <Row gutter={[14, 14]}>
         {nodes.map((node) => (
           <Col key={node.nodeId} xs={24} lg={12} xl={8}>
-            <NodeCard {...node} />
+            <NodeCard {...node}>
+              <QueryResult query={recorders}>
+                {(all) =>
+                  all.map((one) => one.nodeId === node.nodeId && <RecorderState key={one.nodeId} {...one} />)
+                }
+              </QueryResult>
+            </NodeCard>
           </Col>
         ))}
       </Row>
@@ -181,6 +199,9 @@ export default function StoragePage(): ReactNode {
   return (
     <Page title={t('nav.storage')} help={t('diskUse.help')}>
       <QueryResult query={query}>{(view) => <Storage {...view} />}</QueryResult>
+      <Card size="small" className="gap-above" title={t('storage.s3')}>
+        <S3Settings />
+      </Card>
     </Page>
   );
 }

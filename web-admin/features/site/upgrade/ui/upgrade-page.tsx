@@ -18,6 +18,7 @@ import { OperationProgress } from '../../../platform/operations/ui/operation-pro
 import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
 import type { UpgradeView } from '../schemas.ts';
 import { Approval } from '../../../platform/accounts/ui/approval.tsx';
+import { SupportCard } from '../../end-of-support/ui/support-card.tsx';
 
 const REFRESH_MS = 5000;
 const VALID_HOURS = 4;
@@ -193,13 +194,14 @@ export default function UpgradePage(): ReactNode {
               <Machines machines={view.machines} isManaged={view.isManaged} />
             </Card>
             {view.operationId === null ? null : (
-              <Card size="small" title={t('upgrade.latest')}>
+              <Card size="small" className="gap-below" title={t('upgrade.latest')}>
                 <OperationProgress operationId={view.operationId} onFinished={refresh} />
               </Card>
             )}
           </>
         )}
       </QueryResult>
+      <SupportCard />
     </Page>
   );
 }

@@ -1,8 +1,7 @@
 /** The section that shows when each part's security fixes end. */
-import { Tag } from 'antd';
+import { Card, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
@@ -12,11 +11,12 @@ const COLOURS = { supported: 'success', ending: 'warning', ended: 'error', undat
 
 const namesOf = (hostIds: readonly string[]): string => hostIds.join(', ').toUpperCase();
 
-export default function SupportPage(): ReactNode {
+export function SupportCard(): ReactNode {
   const t = useTexts();
   const query = useApi('GET /api/end-of-support');
   return (
-    <Page title={t('nav.endOfSupport')} help={t('endOfSupport.help')}>
+    <Card size="small" title={t('endOfSupport.title')}>
+      <p className="hint">{t('endOfSupport.help')}</p>
       <QueryResult query={query}>
         {({ parts, silent }) => (
           <>
@@ -41,6 +41,6 @@ export default function SupportPage(): ReactNode {
           </>
         )}
       </QueryResult>
-    </Page>
+    </Card>
   );
 }
