@@ -61,7 +61,9 @@ spec('the go-live check in the panel', { deadlineMs: 120_000 }, (it) => {
 
     await pages.goTo('overview');
     const checklist = page.getByRole('region', { name: 'Before the first patient' });
-    await checklist.getByRole('link', { name: 'Done Add an alert channel' }).waitFor();
+    // The check has passed its line for alerts on the simulated site, but this panel has no channel.
+    await checklist.getByRole('link', { name: 'Add an alert channel', exact: true }).waitFor();
+    await checklist.getByRole('link', { name: 'Done Add the partner node' }).waitFor();
     await checklist.getByRole('link', { name: 'Connect the trunk', exact: true }).waitFor();
     await page.getByRole('link', { name: 'Steps left before going live' }).waitFor();
     assert.equal(await findViolations(page), []);
@@ -72,6 +74,11 @@ spec('the go-live check in the panel', { deadlineMs: 120_000 }, (it) => {
     site.machines.clear();
     await page.getByRole('button', { name: 'Run the check' }).click();
     await page.getByText('Ready to go live').waitFor();
+    const operator = panel.headers(await panel.logIn(['operations']));
+    assert.equal(
+      (await panel.server.inject({ url: '/api/go-live/checklist', headers: operator })).json(),
+      [],
+    );
 
     await page.getByRole('button', { name: 'Stolen server' }).click();
     await page.getByRole('button', { name: 'Accept the risk without Tang' }).click();

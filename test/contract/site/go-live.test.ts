@@ -8,6 +8,7 @@ import { backupErrors } from '#ops/backup/errors.js';
 import { coverageOf } from '#ops/backup/target/target-status.js';
 import type { GoLiveLine } from '#ops/drill/go-live-contract.js';
 import { membershipErrors } from '#ops/membership/errors.js';
+import { readChecklist } from '#web-admin/features/console/go-live/checklist.js';
 import { goLiveErrors } from '#web-admin/features/console/go-live/errors.js';
 import { describeLines, LINES, type LineId } from '#web-admin/features/console/go-live/model/lines.js';
 import { describeStep } from '#web-admin/features/platform/operations/model/describe-operation.js';
@@ -1065,6 +1066,56 @@ spec('the go-live check', { deadlineMs: 60_000 }, (it, before) => {
     site.target = { ...site.target!, kinds: [coverageOf('keys', [], remark)] };
     assert.is((await site.run()).state, 'passed');
   });
+
+  const changeSeats = (site: Site, change: object): void => {
+    site.snapshot = { ...site.snapshot, seats: site.snapshot.seats.map((seat) => ({ ...seat, ...change })) };
+  };
+  const UNDONE: readonly (readonly [
+    when: string,
+    cause: (site: Site) => unknown,
+    open: readonly string[],
+  ])[] = [
+    ['the site is set up, although no check has run', () => undefined, []],
+    ['the trunk is down', (site) => reportTrunk(site, { isUp: false }), ['trunks']],
+    ['nothing is known about the trunk', (site) => reportTrunk(site, { isUp: null }), ['trunks']],
+    ['only the DR node reaches the trunk', (site) => reportTrunk(site, { node: 'd' }), ['trunks']],
+    ['there is no trunk', ({ config }) => (config.trunks = []), ['trunks']],
+    ['the phone is unplugged', (site) => changeSeats(site, { isReachable: false }), ['phones', 'emergency']],
+    ['no agent is logged in', (site) => changeSeats(site, { agentId: null }), ['emergency']],
+    [
+      'the external number is undecided',
+      ({ config }) => (config.options.emergencyExternal = { trunkIds: [], number: '120' }),
+      ['emergency'],
+    ],
+    ['speech fails on one node', (site) => site.changeNode('d', { speech: 'failed' }), ['speech']],
+    ['no key is pinned', (site) => (site.vault = { approvers: [] }), ['custodians']],
+    ['there is no backup target', (site) => (site.target = undefined), ['backup']],
+    [
+      'the recovery kit is not saved',
+      (site) => (site.backups = { ...site.backups, kitWallMs: null }),
+      ['backup'],
+    ],
+    ['there is no alert channel', (site) => (site.channels = []), ['alerts']],
+    ['no drill has run', (site) => (site.drills = []), ['drill']],
+    [
+      'call control does not respond',
+      (site) => site.errors.set('a exportConfig', unreachable),
+      ['trunks', 'emergency'],
+    ],
+  ];
+  for (const [when, cause, open] of UNDONE)
+    it(`ticks the checklist from the live state when ${when}`, async () => {
+      const site = new Site(vault);
+      site.config.trunks = site.config.trunks.filter(({ id }) => id === 'main');
+      reportTrunk(site, {});
+      cause(site);
+      const rows = await readChecklist(site.open());
+      assert.equal(
+        rows.flatMap(({ id, isDone }) => (isDone ? [] : id)),
+        [...open, 'check'],
+      );
+      assert.equal(site.dialled, []);
+    });
 
   it('gives way to a DR promotion', () => {
     assert.is(new Site(vault).plan().isPreemptible, true);

@@ -149,7 +149,7 @@ export class SimulatedGoLiveSite {
   }
 
   plan(): Plan {
-    return goLivePlan(this.#open());
+    return goLivePlan(this.open());
   }
 
   async run(): Promise<Operation> {
@@ -243,7 +243,7 @@ export class SimulatedGoLiveSite {
     return answers[method]!();
   }
 
-  #open(): GoLiveSite {
+  open(): GoLiveSite {
     const { clock } = this;
     const { panel: ask } = this.#vault;
     const vault = {

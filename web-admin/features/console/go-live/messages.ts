@@ -24,8 +24,8 @@ export const messages = {
   },
   'goLive.checklist': { en: 'Before the first patient', zh: '接听第一位患者之前' },
   'goLive.checklistHint': {
-    en: 'Run the go-live check to update the ticks. The list disappears once it passes.',
-    zh: '执行上线检查即可更新勾选状态。检查通过后，本清单不再显示。',
+    en: 'The ticks follow the site’s present state. The list disappears once the go-live check passes.',
+    zh: '勾选状态随站点现状自动更新。上线检查通过后，本清单不再显示。',
   },
   'goLive.todo': { en: 'Steps left before going live', zh: '上线前尚未完成的步骤' },
   'goLive.taskDone': { en: 'Done', zh: '已完成' },

@@ -11,11 +11,13 @@ import { readSpeechChoice } from '../../patients/speech/pack-keeper.js';
 import { textsOf } from '../../platform/operations/texts.js';
 import { backupsOf } from '../../site/backups/routes.js';
 import { openDrillSite } from '../../site/drills/routes.js';
+import { readChecklist } from './checklist.js';
 import type { GoLiveSite } from './checks/check.js';
 import type { Parts } from './feature.js';
 import { describeLines, GO_LIVE_KIND } from './model/lines.js';
 import { goLivePlan } from './plan.js';
 
+const CHECKS_MAX = 100;
 const THEFT_KIND = 'theft-risk';
 const TheftRisk = Type.Object({ isAccepted: flag }, strict);
 
@@ -76,6 +78,16 @@ export const routes = {
     response: Type.Object({ operationId: Type.String() }),
     handle: ({ parts, account }) =>
       start(parts, `${account.displayName} (${account.name})`, account.accountId),
+  }),
+  'GET /api/go-live/checklist': route({
+    summary: 'List the tasks before going live, and whether each is done now; empty once a check has passed',
+    access: OPERATOR_ROLES,
+    response: Type.Array(Type.Object({ id: Type.String(), page: Type.String(), isDone: Type.Boolean() })),
+    async handle({ parts, operations }) {
+      const checks = await operations.list({ kind: GO_LIVE_KIND, limit: CHECKS_MAX });
+      // A later failure is a matter for alarms, and not for a first-day list.
+      return checks.some(({ state }) => state === 'passed') ? [] : readChecklist(openSite(parts));
+    },
   }),
   'GET /api/go-live/theft-risk': route({
     summary: 'Get whether the hospital accepts that a stolen server unlocks its disks',

@@ -19,7 +19,7 @@ const BACKUP_AGE_MS_MAX = 2 * DAY_MS;
 const TARGET_STATUS_AGE_MS_MAX = 2 * HOUR_MS;
 const UNUSABLE = /^BACKUP_(DAMAGED|NOT_FOUND|UNKNOWN_KEY)$/;
 /** Playback needs the signatures of a requester and of another person. */
-const KEY_HOLDERS_MIN = 2;
+export const KEY_HOLDERS_MIN = 2;
 
 /** Judges what the job that copies to the target has last found. */
 async function checkTarget({ store, clock }: GoLiveSite, problems: Problems): Promise<void> {
@@ -125,7 +125,7 @@ function repeats(later: Operation, earlier: Operation): boolean {
   );
 }
 
-export const checkLastDrill: Check = async (site, problems) => {
+export async function checkLastDrill(site: GoLiveSite, problems: Problems): Promise<Findings> {
   const snapshot = site.snapshot();
   // Any kind of a group counts, and the first is the one to recommend.
   const groups = {
@@ -146,4 +146,4 @@ export const checkLastDrill: Check = async (site, problems) => {
         problems.add(goLiveErrors.GO_LIVE_DRILL_FAILED(nameOf(run.kind)));
   }
   return findings;
-};
+}

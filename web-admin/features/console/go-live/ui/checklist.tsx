@@ -4,28 +4,14 @@ import { Card } from 'antd';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { useLivePart } from '#web-admin/ui/live.ts';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { Todo, TODO_REFRESH_MS } from '#web-admin/ui/todo.tsx';
-import { planChecklist, type ChecklistRow } from '../model/checklist.ts';
-import { GO_LIVE_KIND } from '../model/lines.ts';
 
-function useChecklist(): readonly ChecklistRow[] {
-  const mayStart = useHasRole(...OPERATOR_ROLES);
-  const { data: checks } = useApi('GET /api/operations', {
-    query: { kind: GO_LIVE_KIND },
-    enabled: mayStart,
-    refetchInterval: TODO_REFRESH_MS,
-  });
-  const hasSecondFounder = useLivePart(
-    ({ snapshot }) => snapshot?.alarms.every(({ code }) => code !== 'setUpUnfinished') === true,
-  );
-  const hasPartner = useLivePart(
-    ({ snapshot }) => (snapshot?.nodes.filter(({ location }) => location === 'site').length ?? 0) > 1,
-  );
-  return mayStart && checks !== undefined ? planChecklist(checks, { hasSecondFounder, hasPartner }) : [];
+function useChecklist() {
+  const enabled = useHasRole(...OPERATOR_ROLES);
+  return useApi('GET /api/go-live/checklist', { enabled, refetchInterval: TODO_REFRESH_MS }).data ?? [];
 }
 
 export function GoLiveTodo(): ReactNode {
@@ -57,7 +43,7 @@ export function GoLiveChecklist(): ReactNode {
               ) : (
                 <span className="checklist-open" aria-hidden="true" />
               )}
-              <span className="todo-text">{t(`goLive.task.${id}`)}</span>
+              <span className="todo-text">{codeText(t, 'goLive.task', id)}</span>
             </Link>
           </li>
         ))}
