@@ -48,6 +48,7 @@ export { retention } from './recording/retention/feature.js';
 export { recordings } from './recording/recordings/feature.js';
 
 export { his } from './patients/his/feature.js';
+export { publicAddress } from './channels/public-address/feature.js';
 export { patientAccess } from './patients/access/feature.js';
 export { screenPop } from './patients/screen-pop/feature.js';
 export { triage } from './patients/triage/feature.js';

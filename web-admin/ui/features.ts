@@ -43,6 +43,7 @@ export { voicemail } from '../features/patients/voicemail/ui/feature.ts';
 
 export { emergencies } from '../features/channels/emergencies/ui/feature.ts';
 export { sms } from '../features/channels/sms/ui/feature.ts';
+export { publicAddress } from '../features/channels/public-address/ui/feature.ts';
 export { chat } from '../features/channels/chat/ui/feature.ts';
 export { inbox } from '../features/channels/inbox/ui/feature.ts';
 export { campaigns } from '../features/channels/campaigns/ui/feature.ts';

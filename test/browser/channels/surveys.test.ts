@@ -104,7 +104,7 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
     await save();
     await openTab('links');
     await pane().getByText('Outside service', { exact: true }).click();
-    await pane().getByLabel('Public address').fill('https://survey.example.org/renmin');
+    await pane().getByLabel('Address of the service').fill('https://survey.example.org/renmin');
     await pane().getByLabel('Access key').fill('k'.repeat(43));
     await save();
     await approvePending(pages.panel);

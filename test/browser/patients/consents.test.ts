@@ -11,6 +11,7 @@ import { FakeClock } from '#cluster/base/clock.js';
 import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
 import { findViolations, type Violation } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { setPublicAddress } from '#test/support/browser/set-public-address.js';
 import { catchSms, CODE, SIGNING_LINK } from '#test/support/business/consent-patient.js';
 import { nextTotp, openConsentScene, type ConsentScene } from '#test/support/business/consent-scene.js';
 import { NUMBER } from '#test/support/business/his-scene.js';
@@ -84,12 +85,13 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
 
   it('sets up a PKCS#11 token and a template', async () => {
     const { publicUrl, module, certificates, pin, timeStampUrl, trustedRoots } = peers.settingsFor('rsa');
+    await setPublicAddress(pages, publicUrl);
+    await pages.goTo('consents');
     await openTab(3);
     await pages.page.getByText('PKCS#11 token', { exact: true }).click();
     const values = {
       "Hospital's name in Chinese": '示范医院',
       "Hospital's name in English": 'Demo Hospital',
-      'Public address': publicUrl,
       'PKCS#11 module': module,
       'Token label': 'signing',
       'Key label': 'rsa',

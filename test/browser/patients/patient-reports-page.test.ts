@@ -5,6 +5,7 @@ import type { Page } from 'playwright-core';
 import { FakeClock } from '#cluster/base/clock.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { setPublicAddress } from '#test/support/browser/set-public-address.js';
 import { openChatScene } from '#test/support/business/chat-scene.js';
 import { INTERFACE } from '#test/support/business/his-scene.js';
 import { BLOOD_COUNT, PENDING_CT } from '#test/support/business/released-reports.js';
@@ -47,10 +48,12 @@ spec("a patient's report in a browser", { deadlineMs: 120_000 }, (it) => {
     };
 
     await open('en');
+    // The form takes the address that the scene's chat already has.
+    await page.locator('form').getByText('https://chat.hospital.example').waitFor();
+    await setPublicAddress(pages, scene.a.url);
+    await pages.goTo('patient-reports');
+    await page.locator('form').getByText(new URL(scene.a.url).origin).waitFor();
     await page.getByRole('group', { name: 'Laboratory' }).getByLabel('Patients may read these').check();
-    await click(page, 'Save');
-    await page.getByText('Enter an HTTPS address').first().waitFor();
-    await page.getByLabel('Public address').fill(scene.a.url);
     await click(page, 'Save');
     await page.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
     await approvePending(pages.panel);

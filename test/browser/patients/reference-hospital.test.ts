@@ -7,6 +7,7 @@ import { ChinesePage } from '#test/support/browser/chinese-page.js';
 import { connectHis, connectSms, seeHisFeatures } from '#test/support/browser/reference-forms.js';
 import { openReferenceScene } from '#test/support/browser/reference-scene.js';
 import { approvePending } from '#test/support/panel/approve-pending.js';
+import { setPublicAddress } from '#test/support/browser/set-public-address.js';
 import { assert, spec } from '#test/support/spec.js';
 
 /** Patients by their index. Only the first one ever calls. */
@@ -106,6 +107,7 @@ spec('the reference hospital', { deadlineMs: 90_000 }, (it, before) => {
   it('follows up a discharge with a link that the provider accepts', async () => {
     const { page } = scene;
     const plan = page.locator('tr', { hasText: '心力衰竭' });
+    await setPublicAddress(scene.pages, 'https://m.hospital.example');
     await scene.pages.goTo('follow-up');
     await plan.getByRole('button', { name: /编\s?辑/ }).click();
     await ui.choose('负责科室', '总机');
@@ -114,7 +116,7 @@ spec('the reference hospital', { deadlineMs: 90_000 }, (it, before) => {
     await ui.click('保存');
     await ui.closed();
     await ui.openTab('设置');
-    await ui.fill({ 患者访问的地址: 'https://m.hospital.example' });
+    await page.getByLabel('通过短信发送链接').check();
     await ui.click('保存');
     await ui.see('短信服务商不接受变量中的链接');
     await scene.shoot('link-refused');

@@ -236,6 +236,11 @@ export const SETTINGS_FORMS: Readonly<Partial<Record<ContractKey, Setup>>> = {
     markOf: ({ settings }) => lastDigit(settings.hospital.en),
     needsApproval: true,
   },
+  'POST /api/public-address': {
+    edit: (_, mark) => ({ publicUrl: `https://hospital.example:844${mark}` }),
+    markOf: ({ publicUrl }) => lastDigit(publicUrl),
+    needsApproval: true,
+  },
   'POST /api/report-release': {
     edit: ({ kinds, sensitiveWords }, mark) => ({
       publicUrl: '',

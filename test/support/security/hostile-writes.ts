@@ -176,6 +176,7 @@ export const ATTACKS: readonly (readonly [ContractKey, Write, gain?: string])[] 
   ['POST /api/risk/limits', { body: { codesPerSource: 1000 } }, 'has more guesses'],
   ['POST /api/chat/settings', { body: { trustedProxies: [OWN_HOST] } }, 'has more guesses'],
   ['POST /api/chat/settings', { body: { publicUrl: `https://${BAIT}` } }, 'sees the codes of the chat'],
+  ['POST /api/public-address', { body: { publicUrl: `https://${BAIT}` } }, 'sees the codes of the chat'],
   ['POST /api/report-release', { body: { publicUrl: `https://${BAIT}` } }, 'words what the patient reads'],
   [
     'POST /api/report-release',

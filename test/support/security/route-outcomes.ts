@@ -28,6 +28,7 @@ export const NEED_TWO_PEOPLE: readonly ContractKey[] = [
   'DELETE /api/monitoring/syslog',
   'PUT /api/monitoring/syslog',
   'PUT /api/network/:hostId',
+  'POST /api/public-address',
   'POST /api/recovery-kit',
   'POST /api/report-release',
   'POST /api/risk/limits',

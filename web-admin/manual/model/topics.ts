@@ -44,6 +44,7 @@ const PAGES: Readonly<Record<string, Guide>> = {
   phones: ['administrator/phones'],
   phrases: ['administrator/phrases'],
   prompts: ['administrator/prompts'],
+  'public-address': ['administrator/web-chat', 'the-public-address', '公网地址'],
   qualifications: ['agent/qualifications'],
   quality: ['agent/quality'],
   recordings: ['compliance/recordings'],

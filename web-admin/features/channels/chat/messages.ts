@@ -28,11 +28,6 @@ export const messages = {
   'webChat.page': { en: 'Link for a WeChat menu or a QR code:', zh: '公众号菜单或二维码的链接：' },
   'webChat.qrCode': { en: 'QR code of the chat page', zh: '咨询页面的二维码' },
   'webChat.isEnabled': { en: 'Enabled', zh: '启用' },
-  'webChat.publicUrl': { en: 'Public address', zh: '公网地址' },
-  'webChat.publicUrlHelp': {
-    en: 'It must lead to the public port (8444 by default) of a service address.',
-    zh: '须转发到虚拟IP的公网服务端口（默认 8444）。',
-  },
   'webChat.allowedOrigins': { en: 'Allowed websites', zh: '允许嵌入的网站' },
   'webChat.allowedOriginsHelp': {
     en: 'One per line, such as https://www.hospital.example',

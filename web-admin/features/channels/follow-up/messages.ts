@@ -98,11 +98,6 @@ export const messages = {
     en: "End this patient's follow-up? This cannot be undone.",
     zh: '终止该患者的本次随访？终止后无法恢复。',
   },
-  'followUp.publicUrl': { en: 'Address that patients open', zh: '患者访问的地址' },
-  'followUp.publicUrlHelp': {
-    en: 'The public address of the web chat. Without it, no links are sent.',
-    zh: '与在线咨询的公网地址相同。未填写时不发送短信链接。',
-  },
   'followUp.template': { en: 'SMS template', zh: '短信模板' },
   'followUp.builtInText': { en: 'Built-in text', zh: '内置文本' },
   'followUp.fromHour': { en: 'Contact from (hour)', zh: '联系开始时间（时）' },

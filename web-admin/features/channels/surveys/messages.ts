@@ -84,7 +84,7 @@ export const messages = {
     en: 'Wardline connects outward to publish links and fetch answers. The hospital opens no inbound port.',
     zh: 'Wardline 主动向外连接，发布链接并取回答案，医院无需开放入站端口。',
   },
-  'surveys.url': { en: 'Public address', zh: '公网地址' },
+  'surveys.url': { en: 'Address of the service', zh: '院外问卷网址' },
   'surveys.template': { en: 'SMS template with {link} or {token}', zh: '短信模板（须含 {link} 或 {token}）' },
   'surveys.builtInText': { en: 'Built-in text', zh: '内置文字' },
   'surveys.key': { en: 'Access key', zh: '访问密钥' },

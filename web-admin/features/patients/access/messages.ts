@@ -113,11 +113,6 @@ export const messages = {
     en: 'A verified patient can read final reports of the kinds that you release. Sensitive, critical and withdrawn results are never shown, nor is a report for which any of that is unknown. The page needs SMS codes, and an interface that receives reports or queries them by patient; a poll is not enough.',
     zh: '通过身份核验的患者可在线查看已开放类别的正式报告。敏感结果、危急值和已撤回的报告一律不显示，无法判断的也不显示。此功能需要短信验证码，以及接收报告或按患者查询报告的接口；仅轮询不够。',
   },
-  'reportRelease.publicUrl': { en: 'Public address', zh: '公网地址' },
-  'reportRelease.publicUrlHelp': {
-    en: 'Usually that of the web chat. The proxy must also forward /r/.',
-    zh: '通常与在线咨询的地址相同。反向代理还须转发 /r/。',
-  },
   'reportRelease.isReleased': { en: 'Patients may read these', zh: '允许患者查看' },
   'reportRelease.flagsAllCritical': { en: 'An empty flag means not critical', zh: '标志为空即非危急值' },
   'reportRelease.examinations': { en: 'Examinations that are not sensitive', zh: '非敏感项目' },

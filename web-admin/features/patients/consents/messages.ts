@@ -197,7 +197,6 @@ export const messages = {
   },
   'signing.hospital.zh': { en: "Hospital's name in Chinese", zh: '医院名称（中文）' },
   'signing.hospital.en': { en: "Hospital's name in English", zh: '医院名称（英文）' },
-  'signing.publicUrl': { en: 'Public address', zh: '患者访问地址' },
   'signing.validHours': { en: 'Link validity in hours', zh: '链接有效期（小时）' },
   'signing.signTemplateId': { en: 'SMS template for the signing link', zh: '短信模板：签署链接' },
   'signing.receiptTemplateId': { en: 'SMS template for the receipt link', zh: '短信模板：下载链接' },

@@ -12,6 +12,7 @@ import { Page } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { PublicAddressField } from '../../public-address/ui/address-field.tsx';
 
 interface View {
   readonly version: number;
@@ -134,7 +135,7 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
   const save = ({ publicUrl = '', ...fields }: Fields, version: number) => {
     const body = {
       ...fields,
-      ...(publicUrl.trim() !== '' && { publicUrl: publicUrl.trim() }),
+      ...(publicUrl !== '' && { publicUrl }),
       allowedOrigins: listOf(fields.allowedOrigins),
       trustedProxies: listOf(fields.trustedProxies),
       version,
@@ -157,13 +158,7 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
     >
       <Row gutter={16}>
         <SwitchField span={3} name="isEnabled" label={t('webChat.isEnabled')} />
-        <TextField
-          span={7}
-          name="publicUrl"
-          label={t('webChat.publicUrl')}
-          extra={t('webChat.publicUrlHelp')}
-          placeholder="https://chat.hospital.example"
-        />
+        <PublicAddressField span={7} name="publicUrl" />
         {(['allowedOrigins', 'trustedProxies'] as const).map((name) => (
           <TextAreaField
             key={name}

@@ -4,12 +4,13 @@ import type { ReactNode } from 'react';
 import { FOLLOW_UP_SETTERS } from '#appliance/business/channels/follow-up/model/roles.ts';
 import type { FollowUpSettings } from '#appliance/business/channels/follow-up/schemas.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { IntegerField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
+import { IntegerField, SelectField } from '#web-admin/ui/fields.tsx';
 import { PageForm, withoutBlanks } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { PublicAddressField } from '../../public-address/ui/address-field.tsx';
 
 export function SettingsForm(): ReactNode {
   const t = useTexts();
@@ -34,12 +35,7 @@ export function SettingsForm(): ReactNode {
           savedText={t('followUp.saved')}
         >
           <Row gutter={16}>
-            <TextField
-              span={8}
-              name="publicUrl"
-              label={t('followUp.publicUrl')}
-              extra={t('followUp.publicUrlHelp')}
-            />
+            <PublicAddressField isOptional span={8} name="publicUrl" />
             <SelectField
               span={6}
               name="templateId"

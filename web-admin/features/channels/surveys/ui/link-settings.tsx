@@ -16,6 +16,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { PublicAddressField } from '../../public-address/ui/address-field.tsx';
 import { SettingsForm, type TabProps } from './settings-form.tsx';
 
 const REFRESH_MS = 10_000;
@@ -97,14 +98,19 @@ export function LinkSettings({ view }: TabProps): ReactNode {
         optionType="button"
         buttonStyle="solid"
         options={places}
+        onChange={() => form.setFieldValue(['links', 'url'], isOutside === saved.isOutside ? '' : saved.url)}
       />
       <Row gutter={16}>
-        <TextField
-          span={12}
-          name={['links', 'url']}
-          label={t('surveys.url')}
-          placeholder={isOutside ? 'https://survey.example.org/hospital' : 'https://chat.example.org'}
-        />
+        {isOutside ? (
+          <TextField
+            span={12}
+            name={['links', 'url']}
+            label={t('surveys.url')}
+            placeholder="https://survey.example.org/hospital"
+          />
+        ) : (
+          <PublicAddressField isOptional span={12} name={['links', 'url']} />
+        )}
         <SelectField
           span={12}
           name={['links', 'templateId']}

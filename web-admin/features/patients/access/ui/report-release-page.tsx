@@ -5,7 +5,7 @@ import { REPORT_KINDS, SENSITIVE_WORDS } from '#appliance/business/patients/acce
 import { REPORT_RELEASERS } from '#appliance/business/patients/access/model/roles.ts';
 import type { ReleasePreview, ReportRelease } from '#appliance/business/patients/access/schemas.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { CheckboxField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
+import { CheckboxField, SelectField } from '#web-admin/ui/fields.tsx';
 import { PageForm } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
@@ -13,6 +13,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable } from '#web-admin/ui/table.tsx';
+import { PublicAddressField } from '../../../channels/public-address/ui/address-field.tsx';
 
 function ReleaseForm(props: {
   readonly rules: ReportRelease & { readonly version: number };
@@ -32,11 +33,7 @@ function ReleaseForm(props: {
       reload={refetch}
       savedText={t('clinicMap.saved')}
     >
-      <TextField
-        name="publicUrl"
-        label={t('reportRelease.publicUrl')}
-        extra={t('reportRelease.publicUrlHelp')}
-      />
+      <PublicAddressField name="publicUrl" />
       <Row gutter={16}>
         {REPORT_KINDS.map((kind) => (
           <Col key={kind} span={6} role="group" aria-label={t(`releasedKind.${kind}`)}>

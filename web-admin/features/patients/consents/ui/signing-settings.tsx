@@ -15,13 +15,13 @@ import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { PublicAddressField } from '../../../channels/public-address/ui/address-field.tsx';
 
 type Provider = ConsentSettings['provider'];
-type FieldName = Exclude<keyof ConsentSettings, 'hospital' | 'provider'>;
+type FieldName = Exclude<keyof ConsentSettings, 'hospital' | 'provider' | 'publicUrl'>;
 type View = ApiResponse<'GET /api/consents/settings'>;
 
 const LINK_FIELDS: readonly FieldName[] = [
-  'publicUrl',
   'validHours',
   'signTemplateId',
   'receiptTemplateId',
@@ -120,6 +120,7 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
             <TextField name={['hospital', language]} label={t(`signing.hospital.${language}`)} />
           </Col>
         ))}
+        <PublicAddressField span={12} name="publicUrl" />
         {itemsOf(LINK_FIELDS)}
       </Row>
       <RadioField
