@@ -22,6 +22,7 @@ const PAGES: Readonly<Record<string, Guide>> = {
   contacts: ['agent/contacts'],
   'canned-replies': ['agent/conversations'],
   departments: ['administrator/departments'],
+  'do-not-contact': ['agent/campaigns', 'quiet-hours-and-the-do-not-contact-list', '免打扰时段与免打扰名单'],
   emergencies: ['agent/emergencies'],
   flows: ['administrator/ivr-editor'],
   'follow-up': ['agent/follow-up'],

@@ -23,7 +23,6 @@ export const messages = {
   'campaign.newReminder': { en: 'New reminder campaign', zh: '新建提醒任务' },
   'campaign.newBroadcast': { en: 'New broadcast', zh: '新建区域通知' },
   'campaign.saveDraft': { en: 'Save and preview', zh: '保存并预览' },
-  'campaign.doNotContact': { en: 'Do-not-contact list', zh: '免打扰名单' },
   'campaign.progress': { en: 'Progress', zh: '进度' },
   'campaign.created': { en: 'Created', zh: '创建时间' },
   'campaign.createdBy': { en: 'Created by', zh: '创建人' },

@@ -14,7 +14,11 @@ export const messages = {
   },
   'sms.waitingSince': { en: 'Waiting since {time}', zh: '等待中（最早 {time}）' },
   'sms.messages': { en: 'Messages', zh: '短信记录' },
-  'sms.optOuts': { en: 'Opt-outs', zh: '退订名单' },
+  'about.doNotContact': {
+    en: 'Numbers that have opted out of messages and automated calls.',
+    zh: '已退订短信和自动外呼的号码。',
+  },
+  'nav.doNotContact': { en: 'Do-not-contact list', zh: '免打扰名单' },
   'sms.settings': { en: 'Settings', zh: '设置' },
   'sms.number': { en: 'Mobile number', zh: '手机号码' },
   'sms.expires': { en: 'Expires {time}', zh: '{time} 过期' },

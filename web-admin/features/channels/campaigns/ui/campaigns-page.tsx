@@ -10,7 +10,6 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
-import { OptOuts } from '../../sms/ui/opt-outs.tsx';
 import { managersOf } from '../model/roles.ts';
 import { CampaignDetail } from './campaign-detail.tsx';
 import { CampaignForm, newSettings } from './campaign-form.tsx';
@@ -99,7 +98,6 @@ export default function CampaignsPage(): ReactNode {
       <Tabs
         items={[
           { key: 'campaigns', label: t(`nav.${page}`), children: <CampaignList page={page} /> },
-          { key: 'doNotContact', label: t('campaign.doNotContact'), children: <OptOuts /> },
           { key: 'contactLimit', label: t('contactLimit.title'), children: <ContactLimitForm /> },
         ]}
       />

@@ -19,5 +19,15 @@ export const sms: UiFeature = {
       roles: SMS_VIEWERS,
       todo: SmsTodo,
     },
+    {
+      route: 'do-not-contact',
+      entry: 'settings',
+      group: 'outreach',
+      position: 90,
+      title: 'nav.doNotContact',
+      about: 'about.doNotContact',
+      component: lazyPage(() => import('./opt-outs.tsx')),
+      roles: SMS_VIEWERS,
+    },
   ],
 };

@@ -1,10 +1,11 @@
-/** Lists the numbers that have opted out, and records a wish that a patient has made by phone. */
+/** The do-not-contact list. It also records a wish that a patient has made by phone. */
 import { Input, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { callApi } from '#web-admin/ui/api.ts';
 import { DialogButton } from '#web-admin/ui/buttons.tsx';
 import { RadioField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable } from '#web-admin/ui/table.tsx';
@@ -12,15 +13,14 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { SMS_SENDERS } from '../model/roles.ts';
 import { usePerson } from '#web-admin/ui/use-person.ts';
 
-export function OptOuts(): ReactNode {
+export default function OptOutsPage(): ReactNode {
   const { t, dateTime, phone } = useTranslator();
   const person = usePerson();
   const { account } = useSite();
   const [number, setNumber] = useState('');
   const query = useApi('POST /api/sms/opt-outs/search', { body: number === '' ? {} : { number } });
   return (
-    <>
-      <p className="hint">{t('sms.optOutHelp')}</p>
+    <Page title={t('nav.doNotContact')} help={t('sms.optOutHelp')}>
       <Space wrap className="gap-below">
         <Input.Search
           allowClear
@@ -61,6 +61,6 @@ export function OptOuts(): ReactNode {
           column(t('sms.recordedBy'), ({ by }) => (by === null ? t('smsPurpose.inbound') : person(by))),
         ]}
       />
-    </>
+    </Page>
   );
 }

@@ -1,4 +1,4 @@
-/** Page for SMS: the state of the gateway, the messages, the opt-outs and the settings. */
+/** Page for SMS: the state of the gateway, the messages and the settings. */
 import { Alert, Badge, Card, Flex, Space, Statistic, Tabs } from 'antd';
 import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
@@ -11,7 +11,6 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { Abilities } from './abilities.tsx';
 import { SecondHalf, SmsTasks } from './callback-token.tsx';
 import { MessageList, REFRESH_MS } from './message-list.tsx';
-import { OptOuts } from './opt-outs.tsx';
 import { SettingsForm } from './settings-form.tsx';
 
 const BADGES = {
@@ -85,7 +84,6 @@ export default function SmsPage(): ReactNode {
                   label: t('sms.messages'),
                   children: <MessageList settings={view.settings} />,
                 },
-                { key: 'optOuts', label: t('sms.optOuts'), children: <OptOuts /> },
                 ...(view.settings.isEnabled
                   ? [
                       {
