@@ -26,7 +26,6 @@ export { endOfSupport } from './site/end-of-support/feature.js';
 export { upgrade } from './site/upgrade/feature.js';
 export { recovery } from './site/recovery/feature.js';
 export { monitoring } from './site/monitoring/feature.js';
-export { nodes } from './site/nodes/feature.js';
 
 export { prompts } from './telephony/prompts/feature.js';
 export { diagnosis } from './telephony/diagnosis/feature.js';
@@ -90,6 +89,8 @@ export { compliance } from './governance/compliance/feature.js';
 
 export { goLive } from './console/go-live/feature.js';
 export { overview } from './console/overview/feature.js';
+// The operator's home shows parts of the two above.
+export { nodes } from './site/nodes/feature.js';
 export { settings } from './console/settings/feature.js';
 export { departments } from './console/departments/feature.js';
 export { storage } from './console/storage/feature.js';

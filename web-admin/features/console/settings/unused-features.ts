@@ -10,7 +10,8 @@ export async function listUnused(hooks: readonly Hooks[], store: Store): Promise
   );
   const sql: string = `SELECT json_array(${tests.join(', ')}) AS answers`;
   const [row] = await store.readLatest([sql]).catch(() => []);
-  const answers = JSON.parse(String(row?.['answers'] ?? '[]')) as readonly number[];
+  const json = row?.['answers'];
+  const answers = JSON.parse(typeof json === 'string' ? json : '[]') as readonly number[];
   const used = conditions.filter((_, at) => answers[at] !== 0).map(([name]) => name);
   return [...new Set(conditions.map(([name]) => name))].filter((name) => !used.includes(name));
 }

@@ -1,4 +1,4 @@
-/** The checklist on Overview and its row in the to-do list, until a go-live check has passed. */
+/** The checklist on the site's status page and its row in the to-do list, until a go-live check has passed. */
 import { CheckCircleFilled } from '@ant-design/icons';
 import { Card } from 'antd';
 import type { ReactNode } from 'react';

@@ -82,7 +82,9 @@ export function TaskCard({ task, reload }: TaskProps): ReactNode {
     const finish = (): void =>
       send(
         () => callApi('POST /api/tasks/:id/result', { params: { id }, body }),
-        ({ isAgentsWord }) => isAgentsWord && modal.warning({ content: t('tasks.agentsWord') }),
+        ({ isAgentsWord }) => {
+          if (isAgentsWord) modal.warning({ content: t('tasks.agentsWord') });
+        },
       );
     const isUncalled = result === 'handled' && !hasDialled;
     const { label: own, question = isUncalled ? 'tasks.handledSure' : undefined } = texts[result] ?? {};

@@ -37,7 +37,9 @@ export function TakeButton(props: {
   const take = (): void =>
     send(
       () => callApi('POST /api/tasks/take', { body }),
-      ({ task }) => task === null && message.info(t('tasks.noneDue')),
+      ({ task }) => {
+        if (task === null) void message.info(t('tasks.noneDue'));
+      },
     );
   const button = { disabled, loading: isBusy, onClick: take };
   if (body.id !== undefined) return <SmallButton {...button}>{t('tasks.take')}</SmallButton>;
