@@ -154,7 +154,7 @@ export const clusterErrors = defineErrors({
       en: 'The store does not keep the valid records. Have an administrator stop what is writing to it, then try again.',
       zh: '数据库未能保留有效记录。请管理员先停止正在写入的程序，然后重试。',
     },
-    note: 'See [Store integrity](administrator/restore.md#store-integrity).',
+    note: 'See [Store integrity](administrator/database.md#store-integrity).',
   },
   STORE_CONFIG_LOCKED: {
     message: 'the configuration cannot be changed during an upgrade',

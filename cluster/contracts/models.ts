@@ -1,4 +1,4 @@
-/** The methods of the business process for the hospital's own models (docs/administrator/models.md). */
+/** The methods of the business process for the hospital's own models (docs/administrator/speech.md). */
 import { method } from '../base/contract.js';
 import { oneOf, text } from '../base/params.js';
 

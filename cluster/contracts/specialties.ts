@@ -1,4 +1,4 @@
-/** Specialty guidance, which the business process serves to call control and the panel (docs/administrator/specialties.md). */
+/** Specialty guidance, which the business process serves to call control and the panel (docs/administrator/assistant.md). */
 import { method } from '../base/contract.js';
 import { array, string } from '../base/params.js';
 import type { HisDepartment } from './patient.js';

@@ -54,7 +54,7 @@ export const configErrors = defineErrors({
   CONFIG_UNREADABLE: {
     message: 'the {config} config at {path} cannot be read: {problem}',
     action:
-      'Put a valid JSON file at that path. docs/administrator/manual-installation.md has a sample of each config.',
+      'Put a valid JSON file at that path. docs/administrator/reference/manual-installation.md has a sample of each config.',
     retryable: false,
   },
 });

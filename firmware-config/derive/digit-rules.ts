@@ -1,5 +1,5 @@
 /**
- * Applies a trunk's digit rules (docs/administrator/numbers.md). Pure.
+ * Applies a trunk's digit rules (docs/administrator/trunks.md). Pure.
  *
  * A called number is written in the trunk's format, gets the 0 of a distant mobile, is rewritten by the first outgoing rule
  * that matches, and gets the outside-line prefix.

@@ -44,7 +44,7 @@ export function decideNumberProblems(routing: Routing): Problem[] {
     },
     premium.length > 0 && {
       problem: `a seat can dial IP-call prefixes or premium-rate services, such as ${premium.join(', ')}`,
-      fix: 'Replace "1*" and "9*" with the rules in docs/administrator/manual-installation.md.',
+      fix: 'Replace "1*" and "9*" with the rules in docs/administrator/reference/manual-installation.md.',
     },
   ];
   return problems.flatMap((one) => (one === false ? [] : { path: 'routing.outbound', ...one }));

@@ -1,4 +1,4 @@
-/** The installer's answers, whether they come from the screen or from a file (docs/administrator/images.md). */
+/** The installer's answers, whether they come from the screen or from a file (docs/administrator/installation.md). */
 import Type, { type Static } from 'typebox';
 import { decodeText } from '#cluster/base/decode-text.js';
 import type { OperatingError } from '#cluster/base/errors.js';

@@ -1,5 +1,5 @@
 /**
- * Asks the business process what a caller's words are about (docs/administrator/specialties.md). If it is slow or down, only
+ * Asks the business process what a caller's words are about (docs/administrator/assistant.md). If it is slow or down, only
  * the hospital's own phrases apply.
  */
 import { waitAtMost, type Clock } from '#cluster/base/clock.js';

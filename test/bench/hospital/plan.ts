@@ -1,4 +1,4 @@
-/** The busiest hour of the 65-agent site in docs/administrator/sizing.md. Pure. */
+/** The busiest hour of the 65-agent site in docs/administrator/deployment.md. Pure. */
 
 export const AGENTS = 65;
 export const CHATS = 20;

@@ -84,7 +84,7 @@ export function renderOverview(figures: Figures): string {
     NOTES,
     '## What one node carries',
     renderCapacity(figures),
-    'These are loads that were carried, not limits. [Sizing](administrator/sizing.md) turns them into hardware.',
+    'These are loads that were carried, not limits. [Sizing](administrator/deployment.md#sizing) turns them into hardware.',
     '## What this machine cannot measure',
     UNMEASURED,
   ].join('\n\n');

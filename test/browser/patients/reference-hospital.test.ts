@@ -1,5 +1,5 @@
 /**
- * The staff of the reference hospital connect their HIS and SMS provider in the Chinese panel, as docs/administrator/connect-his.md
+ * The staff of the reference hospital connect their HIS and SMS provider in the Chinese panel, as docs/administrator/his-interfaces.md
  * describes, and then work with them. Each test continues the one before.
  */
 import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';

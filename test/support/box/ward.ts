@@ -88,7 +88,7 @@ function kindOf(index: number, node: SiteNodeId): Partial<OpenUaCommand> {
   return {
     protocol,
     server: { address: SERVICE_ADDRESSES[node], port },
-    // Phones register at both nodes, as described in docs/administrator/telephony.md.
+    // Phones register at both nodes, as described in docs/administrator/reference/telephony.md.
     backup: { address: SERVICE_ADDRESSES[node === 'a' ? 'b' : 'a'], port },
     hz: SEAT_HZ,
     rtpEvery: sendsAll(index) ? 1 : SPARSE,

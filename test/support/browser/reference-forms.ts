@@ -1,4 +1,4 @@
-/** The forms with which the reference hospital connects its HIS and SMS provider (docs/administrator/connect-his.md). */
+/** The forms with which the reference hospital connects its HIS and SMS provider (docs/administrator/his-interfaces.md). */
 import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import type { referenceInterfaces } from '#ops/tooling/lab/his/reference/interfaces.js';
 import {

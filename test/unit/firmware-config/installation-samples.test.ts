@@ -1,4 +1,4 @@
-/** Validates the sample configs in docs/administrator/manual-installation.md, filled in as an installer would. */
+/** Validates the sample configs in docs/administrator/reference/manual-installation.md, filled in as an installer would. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { decideDispatchProblems } from '#firmware-config/preflight/decide-dispatch-problems.js';
@@ -11,7 +11,7 @@ import { makeHa1 } from '#firmware-config/secrets/telephony-secrets.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 
-const page = readFileSync(join(projectRoot, 'docs/administrator/manual-installation.md'), 'utf8');
+const page = readFileSync(join(projectRoot, 'docs/administrator/reference/manual-installation.md'), 'utf8');
 const samples = [...page.matchAll(/```json\n([^]*?)```/g)].map(([, json = '']) => json);
 const [site = '', node = '', routing = '', telephony = ''] = samples;
 

@@ -1,4 +1,4 @@
-/** The hospital's own language model and voice (docs/administrator/models.md). */
+/** The hospital's own language model and voice (docs/administrator/speech.md). */
 export { HospitalModels } from './hospital-models.js';
 export {
   findNewModelDestination,

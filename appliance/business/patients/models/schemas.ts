@@ -1,4 +1,4 @@
-/** The settings of the hospital's own models (docs/administrator/models.md). */
+/** The settings of the hospital's own models (docs/administrator/speech.md). */
 import Type, { type Static } from 'typebox';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint } from '#cluster/base/text-table.js';

@@ -1,4 +1,4 @@
-/** Applies the approved specialty table to what patients say (docs/administrator/specialties.md). */
+/** Applies the approved specialty table to what patients say (docs/administrator/assistant.md). */
 import { dayOf } from '#cluster/base/calendar.js';
 import type { Clinic } from '#cluster/contracts/desk.js';
 import {

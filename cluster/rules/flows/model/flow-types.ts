@@ -1,5 +1,5 @@
 /**
- * The definition of an IVR flow (docs/administrator/ivr.md). All types are plain JSON data, and
+ * The definition of an IVR flow (docs/administrator/reference/ivr-steps.md). All types are plain JSON data, and
  * cluster/schema/flows.ts gives their limits and defaults.
  */
 

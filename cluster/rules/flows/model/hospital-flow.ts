@@ -1,5 +1,5 @@
 /**
- * The default hospital flow, which the editor offers as a template (docs/administrator/ivr-editor.md). Its steps have no
+ * The default hospital flow, which the editor offers as a template (docs/administrator/ivr.md). Its steps have no
  * names, because the panel translates their IDs.
  */
 import type { AssistantTask, Flow, FlowStep, HisOperation, SayPart } from './flow-types.js';

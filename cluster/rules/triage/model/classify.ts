@@ -1,5 +1,5 @@
 /**
- * Maps typed or recognised text to an intent (docs/administrator/phrases.md). The intents are the keyword rules of the
+ * Maps typed or recognised text to an intent (docs/administrator/triage.md). The intents are the keyword rules of the
  * routing config. Pure.
  *
  * An emergency rule wins over all others, which apply in table order. If no phrase occurs at all, the rule with the most

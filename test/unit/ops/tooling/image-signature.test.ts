@@ -11,7 +11,7 @@ spec('the signature of the images', (it) => {
   it("is accepted only for the vendor's files, checksums and key", async (t) => {
     const folder = await mkdtemp(`${tmpdir()}/wardline-signature-`);
     t.defer(() => rm(folder, { recursive: true }));
-    const guide = await readFile(`${projectRoot}/docs/administrator/images.md`, 'utf8');
+    const guide = await readFile(`${projectRoot}/docs/administrator/installation.md`, 'utf8');
     const commands = /openssl pkeyutl[^`]+/.exec(guide)![0];
     const isAccepted = () => spawnSync('sh', ['-c', commands], { cwd: folder }).status === 0;
     const vendor = generateKeyPairSync('ed25519');
