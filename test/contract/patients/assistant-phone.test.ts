@@ -115,7 +115,7 @@ spec('booking by phone', { deadlineMs: 60_000 }, (it, before) => {
       await caller.listen();
       const readBacks = caller.node.played.filter((name) => name === 'assistant-readBackBook-1');
       assert.equal(
-        [his.count('book'), caller.position.assistant.reply?.isMissed, readBacks.length],
+        [his.count('book'), caller.position.assistant.reply.isMissed, readBacks.length],
         [0, true, 1],
       );
     }

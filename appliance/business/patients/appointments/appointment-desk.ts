@@ -84,7 +84,9 @@ export class AppointmentDesk {
       }),
       changeAppointment: (request) =>
         this.#answer({ outcome: 'unknown' } as const, (deadline) => this.change(request, deadline)).finally(
-          () => slots.forgetWeek(),
+          () => {
+            slots.forgetWeek();
+          },
         ),
       dismissChange: async ({ patientRef, id }) => {
         const { openChanges } = await this.#getSchedule(patientRef);

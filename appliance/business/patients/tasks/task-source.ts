@@ -29,7 +29,7 @@ export interface TaskPart
   readonly dial?: () => Promise<{ readonly number: string; readonly reason: DialReason }>;
   readonly onDialled?: () => Promise<void>;
   /** A call list's patient gets every result, and other parts only `handled`. Without it, the part ends in another way. */
-  readonly finish?: (report: Report) => Promise<{ readonly isAgentsWord: boolean } | void>;
+  readonly finish?: (report: Report) => Promise<{ readonly isAgentsWord: boolean }> | Promise<void>;
 }
 
 export interface TaskReader {
