@@ -32,7 +32,7 @@ const SITE_STATE: readonly ContractKey[] = [
 const CALLS: readonly ContractKey[] = [
   'POST /api/seat',
   'POST /api/seat/phone',
-  'GET /api/seat/dialled',
+  'GET /api/dialled-call',
   'POST /api/calls/:callId/complaint',
   'POST /api/calls/:callId/emergency',
   'POST /api/calls/:callId/emergency/undo',

@@ -298,16 +298,16 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
   it('says why a dialled call has failed, but not after the next contact', async () => {
     const { page } = pages;
     const failed = { endedWallMs: Date.now(), endReason: 'noAnswer', diagnosis: 'unreachable' };
-    await page.route('**/api/seat/dialled', (route) => route.fulfill({ json: { call: failed } }));
+    await page.route('**/api/dialled-call', (route) => route.fulfill({ json: { call: failed } }));
     await show({});
     await see('.my-call :text("呼叫未接通：运营商无响应")');
     await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/workspace-dial-failed.png') });
-    const asked = page.waitForResponse('**/api/seat/dialled');
+    const asked = page.waitForResponse('**/api/dialled-call');
     await show({ stateSinceWallMs: failed.endedWallMs + 60_000 });
     await asked;
     await see('.my-call :text("暂无来电")');
     assert.not.match(await page.locator('.my-call').innerText(), '未接通');
-    await page.unroute('**/api/seat/dialled');
+    await page.unroute('**/api/dialled-call');
   });
 
   it("asks for the agent's own view of the site only while it is open", async () => {

@@ -83,7 +83,7 @@ spec('the result of a call', { deadlineMs: 60_000 }, (it, before) => {
     ];
     panel.answers.set('directory', { ...directory, agents });
     await panel.live.refreshDirectory();
-    const read = async (user: User) => (await user<{ call: object | null }>('GET', 'seat/dialled')).call;
+    const read = async (user: User) => (await user<{ call: object | null }>('GET', 'dialled-call')).call;
     assert.equal(await read(agent), {
       endedWallMs: period.to - 8000,
       endReason: 'noAnswer',

@@ -15,9 +15,11 @@ story(
     await browser.createFirstAccount(await readFirstCode(site.box, site.otherNode));
 
     await site.dial(MAIN_NUMBER, '13800130501');
-    const waiting = page.locator('.queue', { hasText: '总机' }).locator('.queue-waiting');
+    await browser.goTo('supervisor');
+    const queues = page.locator('table', { has: page.getByRole('columnheader', { name: '最长等待' }) });
+    const waiting = queues.locator('tr', { hasText: '总机' }).locator('td').nth(1);
     await waitFor(
-      'the overview shows the queued call',
+      'the console shows the queued call',
       async () => {
         const count = await waiting.innerText();
         return count === '1' || notYet(count);
@@ -26,7 +28,7 @@ story(
     );
 
     for (const route of [
-      'calls',
+      'recovery',
       'nodes',
       'routing',
       'phones',

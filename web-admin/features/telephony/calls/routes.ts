@@ -269,7 +269,7 @@ export const routes = {
         .send(file);
     },
   }),
-  'GET /api/seat/dialled': route({
+  'GET /api/dialled-call': route({
     summary:
       "Get the result of the logged-in agent's latest call, if the agent has dialled it and it was not connected",
     access: AGENT_ROLES,

@@ -102,7 +102,7 @@ function useFailedDial(): string | undefined {
   const sinceWallMs = useSeatPart((seat) => (seat.state === 'talking' ? undefined : seat.stateSinceWallMs));
   const isNew = (endedWallMs?: number | null): boolean =>
     (endedWallMs ?? 0) > (sinceWallMs ?? Infinity) - DIAL_SLACK_MS;
-  const call = useApi('GET /api/seat/dialled', {
+  const call = useApi('GET /api/dialled-call', {
     queryKey: ['dialled', sinceWallMs],
     enabled: sinceWallMs !== undefined,
     refetchInterval: ({ state: { data, dataUpdateCount, errorUpdateCount } }) =>
