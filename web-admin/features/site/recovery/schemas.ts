@@ -3,7 +3,10 @@ import Type, { type Static } from 'typebox';
 import { editedSettings, nullable } from '#appliance/business/base/schemas.js';
 import { hints } from './messages.js';
 
-const seconds = nullable(Type.Integer({ minimum: 1, maximum: 86_400, description: hints.target.en }));
+const seconds = Type.Union(
+  [Type.Integer({ minimum: 1, maximum: 86_400, description: hints.target.en }), Type.Null()],
+  { default: null },
+);
 
 export const Targets = Type.Object({ rtoSeconds: seconds, rpoSeconds: seconds });
 export type Targets = Static<typeof Targets>;
