@@ -42,12 +42,15 @@ const DARK = {
   // The library's derived hover colour would be too light for white text.
   colorPrimaryHover: '#0f766e',
   colorLink: '#5fd0c3',
+  // The derived hover colours lack contrast.
+  colorLinkHover: '#8fe3d9',
 };
 const LIGHT = {
   ...COLOURS,
   colorPrimary: '#0f766e',
   colorPrimaryHover: '#0b5c55',
   colorLink: '#0f766e',
+  colorLinkHover: '#115e59',
   colorTextTertiary: 'rgba(0,0,0,0.62)',
   colorTextDescription: 'rgba(0,0,0,0.64)',
   colorTextPlaceholder: 'rgba(0,0,0,0.6)',

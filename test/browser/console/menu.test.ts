@@ -122,7 +122,7 @@ spec('the menu of a site that uses every feature', { deadlineMs: 240_000 }, (it,
       return page.title();
     };
     for (const address of ADDRESSES_OF_1_3) {
-      assert.is.not(await open(address), atHome, address);
+      assert.is((await open(address)) === atHome, address === 'overview', address);
       if (address.includes('/ID') && address !== 'trunks/ID')
         assert.match(page.url(), address.slice(address.indexOf('/ID')), address);
     }
