@@ -143,6 +143,7 @@ export const NOT_CARRIED_OUT: Readonly<Record<string, readonly ContractKey[]>> =
     'POST /api/insights/questions/:questionKey/specialty',
     'POST /api/licences/:licenceId/registry-check',
     'POST /api/models/test',
+    'POST /api/people/accounts',
     'POST /api/phones/:id/approve',
     'POST /api/prompts/:language/:name',
     'DELETE /api/qualifications/agents/:agentId/attempts/:attemptId',
