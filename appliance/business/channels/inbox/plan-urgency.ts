@@ -36,7 +36,7 @@ export const URGENCY_QUESTION: Readonly<Record<ConversationLanguage, Record<'tex
     },
   };
 
-/** Follows the first reply in a chat that is no answer, because that reply has removed the buttons. */
+/** Follows each reply in a chat that is no answer, because that reply has removed the buttons. */
 const REMINDER: Readonly<Record<ConversationLanguage, string>> = {
   zh: '紧急请回复1，不紧急请回复2。未答复将按紧急情况处理。',
   en: 'Please reply 1 if it is an emergency, or 2 if not. Without an answer, we treat it as one.',
@@ -62,8 +62,9 @@ const YES_KEY = /^\s*[1１]+[\s\p{P}]*$/u;
 const IS_ORDINARY = "state <> 'ended' AND emergency_wall_ms IS NULL";
 const IS_ASKED = `${IS_ORDINARY} AND suspicion = 'asked'`;
 const IS_UNASKED = `${IS_ORDINARY} AND suspicion IS NOT 'asked'`;
-const HAS_WRITTEN_SINCE_DENIAL = `${IS_ORDINARY} AND suspicion = 'cleared' AND (SELECT sender FROM conversation_messages
+const PATIENT_WROTE_LAST = `(SELECT sender FROM conversation_messages
   WHERE conversation_id = conversations.id AND sender <> 'system' ORDER BY position DESC LIMIT 1) = 'patient'`;
+const HAS_WRITTEN_SINCE_DENIAL = `${IS_ORDINARY} AND suspicion = 'cleared' AND ${PATIENT_WROTE_LAST}`;
 
 /**
  * A denial holds for what has been written before it, and can be taken back. A later alarm is asked about again, unless an
@@ -140,13 +141,13 @@ export function planUrgency(
   }));
   if (step === 'wait') {
     const reminder = {
-      id: 'urgency-reminder',
+      id: `urgency-reminder-${String(revision)}`,
       sender: 'bot',
       text: REMINDER[language],
       choices,
       wallMs,
     } as const;
-    return [planAddMessage(dataKey, id, reminder, [IS_ASKED])];
+    return [planAddMessage(dataKey, id, reminder, [`${IS_ASKED} AND ${PATIENT_WROTE_LAST}`])];
   }
   const sql = `UPDATE conversations SET suspicion = 'asked', answer_due_wall_ms = ? WHERE id = ? AND ${IS_UNASKED}`;
   return [

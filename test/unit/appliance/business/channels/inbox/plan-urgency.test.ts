@@ -118,8 +118,8 @@ async function open(t: TestContext, changes: Partial<Conversation> = {}) {
     assert.equal(await read('other'), other);
     return read();
   };
-  const write = (sender: 'patient' | 'system') =>
-    store.write([planAddMessage(dataKey, 'own', { id: sender, sender, text: '', wallMs: NOW_MS })]);
+  const write = (sender: 'patient' | 'system', id: string = sender) =>
+    store.write([planAddMessage(dataKey, 'own', { id, sender, text: '', wallMs: NOW_MS })]);
   return { read, apply, write };
 }
 
@@ -164,16 +164,19 @@ spec('the urgency of a conversation', (it) => {
   });
 
   for (const [channel, answerMs, reminders] of [
-    ['chat', 60_000, 1],
+    ['chat', 60_000, 2],
     ['sms', 180_000, 0],
   ] as const)
     it(`waits ${String(answerMs / 1000)} s for the answer by ${channel}, whatever else the patient writes`, async (t) => {
-      const { apply } = await open(t, { channel });
+      const { apply, write } = await open(t, { channel });
       await apply('ask');
       await apply('ask', NOW_MS + 1000);
+      await write('patient', 'first');
       await apply('wait', NOW_MS + 2000);
+      await write('patient', 'second');
+      await apply('wait', NOW_MS + 2500);
       const { suspicion, answer_due_wall_ms: dueMs, messages } = await apply('wait', NOW_MS + 3000);
-      assert.equal([suspicion, dueMs, messages.length], ['asked', NOW_MS + answerMs, 1 + reminders]);
+      assert.equal([suspicion, dueMs, messages.length], ['asked', NOW_MS + answerMs, 3 + reminders]);
     });
 
   for (const [language, yes, no] of [
@@ -188,6 +191,7 @@ spec('the urgency of a conversation', (it) => {
         { value: '1', label: yes },
         { value: '2', label: no },
       ]);
+      await write('patient', 'first');
       await apply('wait');
       assert.is((await apply('clear')).suspicion, 'cleared');
       await write('patient');
@@ -197,7 +201,7 @@ spec('the urgency of a conversation', (it) => {
       const { messages } = await apply('ask');
       assert.equal(
         messages.map(({ sender }) => sender),
-        ['bot', 'bot', 'bot', 'patient', 'system', 'bot', 'bot'],
+        ['bot', 'patient', 'bot', 'bot', 'patient', 'system', 'bot', 'bot'],
       );
       for (const { text } of messages.filter(({ sender }) => sender === 'bot'))
         assert.match(text, /reply 1|回复1/);

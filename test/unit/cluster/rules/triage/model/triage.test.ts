@@ -249,6 +249,20 @@ spec('triage with the rules', (it) => {
       assert.is(findUrgencyAnswer(text), 'no', text);
   });
 
+  it('takes "it is no emergency" for a denial, but not with a doubt, a pause or a symptom', () => {
+    const denials =
+      '不是急症|不是急诊。|不是，不是急症，谢谢|这不算急症|没有紧急情况|不是什么急事|没什么急事|我不是急症啊|不是紧急情况';
+    for (const text of denials.split('|')) {
+      assert.is(findUrgencyAnswer(text), 'no', text);
+      assert.is.not(read(text).verdict, 'emergency', text);
+    }
+    const others = [
+      '不是急症吧|不是急症吗|不是急症？|应该不是急症|不知道是不是急症|是不是急症|难道不是急症|不是不是急症|不是没有急症',
+      '不，是急症|不是，急症|不是 急症|不，算急症|没，有急症|没有急诊|没有急救|不是急症，就是胸口疼|不是急症但喘不上气',
+    ];
+    for (const text of others.join('|').split('|')) assert.is.not(findUrgencyAnswer(text), 'no', text);
+  });
+
   it('does not take a double negative for a denial', () => {
     for (const first of ['不是', '不是 ', '不是不是', '不，不是'])
       for (const second of ['不急', '不紧急', '不着急', '没事', '不太急啊'])
