@@ -1,6 +1,6 @@
 /** Finds the doctor whom a patient asks for, by characters, by sound or by pinyin in Latin letters. */
 import { soundOf, type Readings } from '../../triage/model/read-tokens.js';
-import { anyWord, pattern, type Span } from './patterns.js';
+import { anyOf, anyWord, pattern, type Span } from './patterns.js';
 import { cleanText } from './respell.js';
 
 /** They tell 张医生 from 看医生. Surnames that are also frequent words before a title (和, 那, 全, 老) are left out. */
@@ -37,6 +37,29 @@ const REJECTED_BEFORE =
   /(?:(?<!是)不是|(?<!要)不要[找挂看约]?|不想[要找挂看约]|不[找挂看约]|不喜欢|别[找挂约]?|除了|换掉|\b(?:not(?: with)?|dont (?:want|like)(?: to see)?|do not (?:want|like)(?: to see)?|anyone but|except|other than|instead of) )(?:dr |doctor )?$/;
 const REJECTED_AFTER =
   /^(?:[以之]外|(?:我|就)?(?:不要|不行|算了|换掉)[了吧啊]?(?:,|$)|[^,]{0,6}(?:(?<!好)不太?好|不满意|不喜欢|不想[看找挂]了?(?:,|$)))/;
+const NEGATION = pattern(
+  '[不没别甭勿]|免了|算了|拉倒|除[了去开外非]|排除|[避躲绕]开|跳过|讨厌',
+  anyWord('no|not|never|dont|wont|without|avoid|skip'),
+);
+const TIME =
+  '(?:周|星期|礼拜)[一二三四五六日天末]|[上中下]午|[早晚]上|[今明后]天|太[早晚]|[\\d一二两三四八九十]点';
+/** These negations ask, praise, or are about something else: a time, a symptom, a visit or a fallback. */
+const OTHER_NEGATION = new RegExp(
+  anyOf(
+    '(.)[不没]\\1|[特分区级性]别|别的|(?<![只就])要不(?!要)|不(?:错|然|过(?=.)|管|知道|清楚|记得|确定|好意思|舒服|用?[变换改]|可$)|没有?(?:问题|错|关系|号|空)|没[挂约抢][上到]',
+    '[去来]不[了成]|[睡吃看听走喘][不没][着下清见动上]|(?<=[号诊班在])[不没]有?$|不(?:在|[出坐]诊|上班)',
+    `(?:不[要是]?|别)[排约挂在]{0,2}(?:${TIME})|(?:${TIME})[我都也]{0,2}不(?:行|方便|合适|要$)`,
+    anyWord('not sure|dont (?:know|mind)|no problem|if not|not (?:on|in|at|before|after|too)'),
+  ),
+  'g',
+);
+/** What precedes these words is a reason or a condition: 不行就张医生. */
+const NEW_WISH =
+  /^.*(?:的话|(?<![不没别太大很是么])(?:想|就|还是)|[^看瞧]不(?:[下上起出][来去]?|[到住着动好])了?(?=[挂找约]$)|[挂约]不[上到])/;
+const COORDINATED = /^(?:和|跟|与|或者?是?|还有|以及| n?or | and )?$/;
+const ASKED_FOR = /(?<![不别])[要挂找约]$/;
+/** A negation beside the doctor of an appointment that is to go is about that appointment. */
+const GIVES_UP_VISIT = /取消|退(?![烧热休])|cancel|的(?:号|预约).*(?:[改挪推]|不[去看要]了)/;
 const ANOTHER_DOCTOR = pattern(
   `(?<!不[要用想]?|别)(?:换一?[个位名]?|别的|其[他它]的?|另一?[个位]|另外的)${TITLE}|换一?个人`,
   `不想?[要看找挂](?:[这那][个位]${TITLE}|[他她](?![们的妈]))|[这那][个位]${TITLE}就?(?:不要|不行|算了)`,
@@ -190,8 +213,25 @@ export function findDoctors(
   return kept.sort((a, b) => a.start - b.start);
 }
 
-function isRejected(text: string, { start, end }: Span): boolean {
-  return REJECTED_BEFORE.test(text.slice(0, start)) || REJECTED_AFTER.test(text.slice(end));
+const isNegated = (words: string): boolean => NEGATION.test(words.replaceAll(OTHER_NEGATION, ' '));
+
+/**
+ * A negation in the doctor's clause turns the doctor down, unless it is known to be about something else. The wordings of
+ * a refusal have no end, and to offer only the refused doctor is the worse mistake.
+ */
+function isRejected(text: string, mention: Span, mentions: readonly Span[]): boolean {
+  const { start, end } = mention;
+  if (REJECTED_BEFORE.test(text.slice(0, start)) || REJECTED_AFTER.test(text.slice(end))) return true;
+  if (GIVES_UP_VISIT.test(text)) return false;
+  const previous = mentions.findLast((one) => one.end <= start);
+  const next = mentions.find((one) => one.start >= end);
+  const before = text.slice(previous?.end ?? 0, start);
+  if (previous !== undefined && COORDINATED.test(before)) return isRejected(text, previous, mentions);
+  const after = text.slice(end, next?.start);
+  const [lead = '', tail = ''] = [before.split(/[,?]/).at(-1), after.split(/[,?]/)[0]];
+  // In 要李医生别是张医生, the negation belongs to the second doctor.
+  const isTailOwn = next === undefined || tail !== after || !ASKED_FOR.test(lead);
+  return isNegated(lead.replace(NEW_WISH, '')) || (isTailOwn && isNegated(tail));
 }
 
 /** Returns the doctors who are turned down by name, or an empty list if the text only asks for another doctor. */
@@ -199,7 +239,7 @@ export function findRejectedDoctors(
   text: string,
   mentions: readonly DoctorMention[],
 ): readonly string[] | undefined {
-  const rejected = mentions.filter((one) => isRejected(text, one));
+  const rejected = mentions.filter((one) => isRejected(text, one, mentions));
   if (rejected.length > 0) return rejected.flatMap(({ names }) => names);
   return mentions.length === 0 && ANOTHER_DOCTOR.test(text) ? [] : undefined;
 }
@@ -209,5 +249,5 @@ export function chooseDoctors(
   text: string,
   mentions: readonly DoctorMention[],
 ): readonly string[] | undefined {
-  return mentions.findLast((one) => !isRejected(text, one))?.names;
+  return mentions.findLast((one) => !isRejected(text, one, mentions))?.names;
 }

@@ -137,6 +137,7 @@ function divide(
     ({ text, skeleton }, index) =>
       isAside(skeleton, own[index - 1]?.skeleton) &&
       readControl(text, context) === undefined &&
+      !(isSeekingSlot(context) && /(?:别|不要)[是排挂找约给我安]{0,4}&/.test(skeleton)) &&
       !(isSeekingSlot(context) && (asksForDays(skeleton) || listUnmetWishes(skeleton).length > 0)),
   );
   const aside = own.filter(

@@ -209,6 +209,19 @@ spec('a wish', { deadlineMs: 120_000 }, (it) => {
         });
   });
 
+  it('is never for a doctor whose clause has a negation', async () => {
+    const refusals =
+      '别是王建平|千万别给我排王建平|不太想看王建平|王建平就免了|王建平我不考虑|王建平的号不要|能不能别是王医生|只要不排王建平就行|别是王建平要郑丽娟|要郑丽娟别是王建平';
+    for (const refusal of refusals.split('|'))
+      await assertReplies('', {
+        [`挂周五心内科，${refusal}|挂周五心内科>${refusal}`]: /^(?!.*王建平).*郑丽娟/,
+      });
+    await assertReplies('挂周五心内科', {
+      '王建平有没有号|王建平不错|能不能挂王建平|要王建平不要下午|不行就王建平吧|我不舒服想找王建平|非王建平不可|我特别想找王建平|血压降不下来挂王建平|老是挂不上王建平的号|别的不管，就要王建平':
+        /^(?!.*郑丽娟).*王建平/,
+    });
+  });
+
   it('is not seen in a question, a story or indifference', () =>
     assertReplies('', {
       '挂周五眼科，男医生女医生都行|上次在东院看的，挂周五眼科|挂周五眼科林主任的号|挂周五眼科>专家号多少钱':
