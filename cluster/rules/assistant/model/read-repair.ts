@@ -13,7 +13,7 @@ function findIn<Key>(table: readonly (readonly [Key, RegExp])[], text: string): 
 
 const NEGATED_VERB = new RegExp(
   anyOf(
-    '(?:(?<![是要用想能可])不(?:是|用|要|想|需要)?|没有?[说让要想]|别)[要想你]?(?:[帮给]我)?(?:取消|退|投诉|转?人工|改|换|动|挂|预?约)',
+    '(?:(?<!(?<!还)是|[要用想能可])不(?:是|用|要|想|需要)?|没有?[说让要想]|别)[要想你]?(?:[帮给]我)?(?:取消|退|投诉|转?人工|改|换|动|挂|预?约)',
     anyWord(
       '(?:dont|not|no need)(?: want| need)?(?: to)? (?:cancel|complain|reschedule|move|change|book)(?:l?ing)?',
     ),

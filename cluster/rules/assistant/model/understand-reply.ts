@@ -64,6 +64,9 @@ const WANTS_VISIT =
 const HOLDS_CLINIC = /(?:[出坐]不?[出坐]?诊|上不?上?班|有没?有?门诊|在不在|在)[吗么不?]?[啊呀?,]*$/;
 /** The patient says when to arrive or set out, which is no wish for another slot. */
 const ARRIVAL = /@(?:左右|[之以]?前)?就?(?:到|出[门发])/;
+/** After these, an opening 好 only accepts what the assistant has said. No yes to a cancellation says 不取消. */
+const GIVES_IN =
+  /^[嗯哦啊,]*[^,]*[好行]吧|(?:那|还是)[我就先]{0,3}(?:不|别)[挂约改换]了|(?:不用?|别)(?:取消|退号?)[了吧]/;
 const STATEMENT =
   /^[那哦嗯啊]?(?:[我他她]|到[时了]|上次|医保卡|家里|孩子|老伴|[儿孙]子|女儿)[^,]{3}|^(?:i|im|ill|my) \w+ \w/;
 /** 看下周三 is "have a look at Wednesday" as well as "look at next Wednesday". */
@@ -369,9 +372,7 @@ function readTurn(
     // A yes beside a question or another request is not yet one.
     answer: read.answer === 'yes' && context.confirming !== undefined ? undefined : read.answer,
     agrees: agrees ? 'wholly' : answer.some((one) => isPlainYes(one, confirming)) ? 'partly' : undefined,
-    // 好吧 gives in to what the assistant has said, and may well precede a withdrawal.
-    opensWithYes:
-      (opening && isPlainYes(opening, confirming) && !/[好行]吧/.test(opening.skeleton)) || undefined,
+    opensWithYes: (opening && isPlainYes(opening, confirming) && !GIVES_IN.test(all)) || undefined,
     tells:
       remarks.length === clauses.length
         ? 'remark'

@@ -100,6 +100,16 @@ spec('a read-back', { deadlineMs: 120_000 }, (it) => {
     });
   });
 
+  it('takes "all right, then leave it" for a no', async () => {
+    const kept = /^没有做任何更改.*<anythingElse>$/;
+    await assertReplies(CANCELLATION, {
+      '好，那就不取消了|行，那不退了|好的，不取消了|嗯好，那就先不退了吧|好，那我还是不取消了': kept,
+      '好，那就不取消了>取消预约': /为您取消.*<confirm>$/,
+    });
+    await assertReplies(MOVE, { '好，那就不改了': kept });
+    await assertReplies(BOOKING, { '行，那就不挂了': kept });
+  });
+
   it('knows the relative whom the request is for, and no other', async () => {
     await assertReplies(`给我女儿${BOOKING}`, {
       '没错，是我女儿|嗯对，就是她|对，给我闺女挂的|是的，孩子看|好的，我带她去|对，王珅|对，我女儿':
