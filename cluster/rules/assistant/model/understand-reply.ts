@@ -67,6 +67,8 @@ const ARRIVAL = /@(?:左右|[之以]?前)?就?(?:到|出[门发])/;
 /** After these, an opening 好 only accepts what the assistant has said. No yes to a cancellation says 不取消. */
 const GIVES_IN =
   /^[嗯哦啊,]*[^,]*[好行]吧|(?:那|还是)[我就先]{0,3}(?:不|别)[挂约改换]了|(?:不用?|别)(?:取消|退号?)[了吧]/;
+const MOVES_FROM_TIME =
+  /@[^,@不没]{0,8}(?:[改换挪推调]|提前)[^,@]{0,3}@|@(?:的|那个)[^,@不没]{0,6}[改换挪](?:一?下|个?时间|[约期])/;
 const STATEMENT =
   /^[那哦嗯啊]?(?:[我他她]|到[时了]|上次|医保卡|家里|孩子|老伴|[儿孙]子|女儿)[^,]{3}|^(?:i|im|ill|my) \w+ \w/;
 /** 看下周三 is "have a look at Wednesday" as well as "look at next Wednesday". */
@@ -314,7 +316,9 @@ function readTurn(
   const [text, respelt] = [join(main, 'text'), join(main, 'respelt')];
   const end = (alsoIntent && findSecondRequest(text)) ?? text.length;
   const refersTo = readReference(skeleton);
-  const hasOld = request.intent === 'move' && (!isChoosingTime || refersTo !== undefined);
+  const hasOld =
+    request.intent === 'move' &&
+    (!isChoosingTime || refersTo !== undefined || (open === 'book' && MOVES_FROM_TIME.test(skeleton)));
   const position = findPosition(respelt, Math.max(choices.length, 1));
   const isBarePosition =
     position !== undefined &&

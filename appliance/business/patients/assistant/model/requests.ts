@@ -1,5 +1,5 @@
 /** Starts a request, or corrects the one in progress. A request is set aside only if the patient has stated another. Pure. */
-import { hasDays } from '#cluster/rules/assistant/model/time-ranges.js';
+import { daysOf, hasDays, sharesDay } from '#cluster/rules/assistant/model/time-ranges.js';
 import type { Intent, Understanding } from '#cluster/rules/assistant/model/understanding.js';
 import type { DialogueState, Reading, Task, Transition, Turn, World } from './dialogue-types.js';
 import { line, textValue } from './lines.js';
@@ -16,8 +16,17 @@ import {
   startOption,
   withSubject,
 } from './questions.js';
-import { listWanted, oneDay, wanting } from './slot-choice.js';
-import { fill, hasValues, isIn, namesDepartment, namesTime, wishOf, withoutOffer } from './wishes.js';
+import { isAt, listWanted, oneDay, wanting } from './slot-choice.js';
+import {
+  fill,
+  hasValues,
+  inAnyWeek,
+  isIn,
+  namesDepartment,
+  namesTime,
+  wishOf,
+  withoutOffer,
+} from './wishes.js';
 
 const SEEKS_DEPARTMENT: readonly Intent[] = ['book', 'guide', 'transfer'];
 /** Below this, a match is only a hint, such as a part of the body. */
@@ -234,7 +243,16 @@ function findChangeDuringBooking(turn: Turn, task: Task, intent: 'move' | 'cance
       { ...state, later: state.later ?? (repair === undefined ? { intent } : undefined) },
       world,
     );
+  // 把周三的号改到周五 corrects this booking only if it is for Wednesday.
+  const { old } = wishOf(heard.understanding);
+  const days = task.slot === undefined ? listWanted(task) : [oneDay(task.slot.date)];
+  const isFromOtherDay =
+    old !== undefined &&
+    hasDays(old) &&
+    !days.some((one) => hasDays(one) && sharesDay(one, old)) &&
+    !listOfferedSlots(state, world).some((one) => isAt(one, inAnyWeek(daysOf(old))));
   const isUnclear =
+    isFromOtherDay ||
     refersTo === 'earlier' ||
     (refersTo === 'own' && !isSamePlace) ||
     (intent === 'cancel' && !/[改换挂约]|change|book/i.test(heard.text));

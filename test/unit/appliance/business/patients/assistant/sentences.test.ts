@@ -155,6 +155,15 @@ spec('a request', { deadlineMs: 120_000 }, (it) => {
         /原预约.*心内科.*改为：1月7日.*消化内科.*<confirm>$/,
     }));
 
+  it('asks which is meant if a change during a booking names another day as the old one', async () => {
+    await assertReplies(BOOKING, {
+      '把周四的号改到周三上午|周四那个换到周三|周四的预约帮我挪到下周二|把周四改到周三|周四的号改一下|把周四的眼科号改到周三':
+        /<whichFirst>$/,
+      '把周四的号改到周三上午>改约>第一个': /原预约.*1月7日.*心内科.*改为：1月6日.*<confirm>$/,
+      '把周五的号改到周三|周五的改成周三|改到周三|九点的换成十点': /^(?!.*心内科).*眼科.*<(?:slot|confirm)>$/,
+    });
+  });
+
   it('shows the appointment of which the patient only tells something', () =>
     assertReplies('', {
       '周四的号我会迟到一会儿|我约了周四九点，可能要晚到半小时': /不能替您转告.*转人工.*查到以下预约.*心内科/,
