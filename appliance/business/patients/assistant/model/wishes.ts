@@ -136,6 +136,13 @@ export function addWish(
   };
 }
 
+/** "This time next week" keeps the weekday too. */
+function onWeekdayOf({ date }: Visit, range: TimeRange): TimeRange {
+  const { from, to } = range;
+  if (from === undefined || to !== addDays(from, 6)) return range;
+  return { ...range, ...oneDay(addDays(from, (weekdayOf(date) - weekdayOf(from) + 7) % 7)) };
+}
+
 function withTimes(
   task: Task,
   understanding: Omit<Understanding, 'intent' | 'guidance'>,
@@ -143,8 +150,10 @@ function withTimes(
   today: string,
 ): Task {
   const { shiftDays, shiftMinutes, keeps = [], leavesOpen = [] } = understanding;
-  const { wanted, refused } = wishOf(understanding);
+  const { wanted: asked, refused } = wishOf(understanding);
   const current = task.slot ?? task.appointment;
+  const wanted =
+    current && keeps.some((one) => one !== 'doctor') ? asked.map((one) => onWeekdayOf(current, one)) : asked;
   const shown = offered[0] ?? current;
   const day = task.slot?.date ?? task.when?.from ?? task.appointment?.date;
   // "To the afternoon" keeps the day of the appointment.

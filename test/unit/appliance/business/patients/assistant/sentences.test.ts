@@ -257,6 +257,25 @@ spec('a wish', { deadlineMs: 120_000 }, (it) => {
       '我要改约>周五，找钱医生': /没有找到这位医生/,
     }));
 
+  it('for this time next week keeps the weekday and the hour', async () => {
+    await assertReplies(BOOKING, {
+      '可以，下周的这个时候|下周这个时间吧|下周同一时间|那就下周这个点吧':
+        /^(?!.*预约成功).*1月15日（周五）09:00.*<confirm>$/,
+      周三的这个时候: /1月6日（周三）09:00.*<confirm>$/,
+    });
+  });
+
+  it('for an examination or an operation is answered, because only a consultation is booked', () =>
+    assertReplies('', {
+      '挂周五消化内科，想做无痛胃镜|挂周五消化内科>我要做个肠镜|挂周五骨科，想拍个核磁|挂周五眼科，要做白内障手术':
+        /不能保证其他要求.*<slot>$/,
+      '挂周五消化内科，上个月做过胃镜|挂周五消化内科，不想做胃镜|挂周五眼科，刚做完手术':
+        /^(?!.*不能保证).*<slot>$/,
+    }));
+
+  it('is not seen in a time at which the patient is busy', () =>
+    assertReplies('', { '挂周五消化内科，我下午有课': /^消化内科有这些号(?!.*1[4-6]:).*1月8日.*<slot>$/ }));
+
   it('can be checked, because offers and read-backs name what differs', async () => {
     const slot = (time: string, location: string, feeYuan: number): Visit => ({
       ...visitOf('眼科', '2027-01-08', time, '林晓燕'),
