@@ -229,7 +229,8 @@ export const SETTINGS_FORMS: Readonly<Partial<Record<ContractKey, Setup>>> = {
   'POST /api/consents/settings': {
     edit: (_, mark) => ({
       hospital: { zh: '医院', en: `Hospital ${mark}` },
-      publicUrl: `https://sign${mark}.example`,
+      // The same as below, because features with different addresses have no public address.
+      publicUrl: `https://hospital.example:844${mark}`,
       validHours: 24,
       provider: 'demo',
     }),
