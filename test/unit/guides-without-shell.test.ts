@@ -6,16 +6,25 @@ import { assert, spec } from '#test/support/spec.js';
 
 const FOLDER = `${projectRoot}/docs/administrator`;
 /** These guides are for scripts, support engineers and machines that are not appliances. */
-const OTHER_GUIDES = /^(?:command-line|maintenance|manual-installation|survey-service)\./;
+const OTHER_GUIDES = /^(?:reference\/)?(?:command-line|manual-installation|survey-service)\./;
 /** The sections, in both languages, whose commands are not run on an appliance. */
 const ELSEWHERE: Readonly<Record<string, readonly string[]>> = {
   // On a hospital's own Debian, or from an installation script.
-  images: ['Your own Debian', '自有 Debian', 'Verify the download', '校验下载的文件'],
-  installation: ['The first node', '第一个节点', 'More machines', '添加主机'],
-  site: ['The answers file', '应答文件'],
+  installation: [
+    'Your own Debian',
+    '自有 Debian',
+    'Verify the download',
+    '校验下载的文件',
+    'The first node',
+    '第一个节点',
+    'More machines',
+    '添加主机',
+  ],
+  upgrade: ['Move from Debian 12 to 13', '从 Debian 12 迁移到 13'],
+  'reference/site': ['The answers file', '应答文件'],
   // On an auditor's or a publisher's computer.
   audit: ['Exporting and verifying offline', '导出与离线校验'],
-  drills: ['Reports', '报告'],
+  'disaster-recovery': ['Reports', '报告'],
   risk: ['Rule packs', '规则包'],
   speech: ['Make a pack', '制作语音包'],
   // On the hospital's PBX.
@@ -40,7 +49,7 @@ function findCommands(markdown: string): { readonly heading: string; readonly co
   });
 }
 
-const guides = readdirSync(FOLDER)
+const guides = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.md') && !OTHER_GUIDES.test(file))
   .map((file) => ({ file, name: file.replace(/\..*/, ''), text: readFileSync(`${FOLDER}/${file}`, 'utf8') }));
 
