@@ -109,7 +109,7 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
   };
 
   /** Waits until node B, which the first user is not connected to, has this hospital name. */
-  const isNamed = (name: string | undefined): Promise<unknown> =>
+  const isNamed = (name: string): Promise<unknown> =>
     waitFor('node B has the hospital name', async () => {
       const { hospital } = await box.requestCallControl('b', 'directory');
       return hospital?.zh === name || notYet(hospital);
@@ -280,6 +280,7 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
     const { page } = first();
     await first().goTo('call-settings');
     await page.getByLabel('医院名称（中文）').fill('仁和医院');
+    await page.getByLabel('医院名称（英文）').clear();
     await page.getByLabel('话后处理时长').fill('4000');
     const save = page.getByRole('button', { name: '校验并启用' });
     await save.click();
@@ -302,8 +303,8 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
     assert.equal(await first().findViolations(), []);
     await page.getByRole('button', { name: '回滚到上一版本' }).click();
     await page.getByRole('button', { name: /确\s*定/ }).click();
-    await page.locator('.brand', { hasText: 'Wardline' }).waitFor();
-    await isNamed(undefined);
+    await page.locator('.brand', { hasText: '示范医院' }).waitFor();
+    await isNamed('示范医院');
     isClean(first());
   });
 });
