@@ -54,7 +54,13 @@ spec('test calls', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('loop back to either node with two-way audio and ring no seat', async () => {
-    for (const trunk of ['main', 'backup']) assert.equal([trunk, (await test(trunk)).outcome], [trunk, 'ok']);
+    // The node link can drop while the site and its phones start, and no test is sent that the partner has not heard of.
+    const first = await waitFor('a test call is sent', async () => {
+      const tested = await test('main');
+      return tested.outcome === 'notSent' ? notYet(tested) : tested;
+    });
+    assert.is(first.outcome, 'ok');
+    assert.is((await test('backup')).outcome, 'ok');
     assert.is((await test('main', 'b')).outcome, 'ok');
     await nothingIsLeft();
     const [row = []] = await lab.query('SELECT count(*) FROM calls');
