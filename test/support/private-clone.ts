@@ -61,7 +61,7 @@ export class PrivateClone {
   }
 
   /**
-   * Runs a shell command in the copy. What is written to the program's standard input is typed into its terminal.
+   * Runs one program in the copy, so a list of commands needs `sh -c`. Its standard input is typed into its terminal.
    * @param setUp A shell command that root runs first, in the same mount namespace.
    */
   async run(t: TestContext, command: string, setUp = ''): Promise<RunningProgram> {

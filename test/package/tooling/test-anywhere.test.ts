@@ -13,7 +13,8 @@ async function runInClone(t: TestContext, account: Account, command: string): Pr
 spec('npm test below a home folder of mode 700', { deadlineMs: 850_000 }, (it) => {
   it('passes with the capabilities of a default container', async (t) => {
     // The power cut is skipped on a single node, so the emergency stories show that this node takes calls.
-    const output = await runInClone(t, 'container', 'npm test && npm test -- stories/telephony/emergency');
+    const command = "sh -c 'npm test && npm test -- stories/telephony/emergency'";
+    const output = await runInClone(t, 'container', command);
     assert.match(output, /[1-9]\d* passed, 0 failed, [1-9]\d* skipped/);
     assert.match(output, 'story passed: the reserved seat takes an emergency call');
   });
