@@ -87,6 +87,27 @@ const REMARKS: readonly (readonly [CalleeRemark, RegExp])[] = [
   ],
 ];
 
+/**
+ * A recogniser writes homophones into a machine's formal sentences, as in 请再提示因后路至留言, but keeps their length. These
+ * are found with a third of their characters wrong, so none may resemble what a person says: 电话正在通话中 is also a complaint.
+ */
+const MACHINE_SENTENCES = [
+  '尝试联系的用户无法接听',
+  '请在提示音后录制留言',
+  '请在提示音后留言',
+  '请在嘀一声后留言',
+  '通话已转至语音留言',
+  '请留下姓名和来电原因',
+  '我是机主的智能助理',
+];
+
+function containsRoughly(words: string, sentence: string): boolean {
+  const wanted = sentence.split('');
+  return words
+    .split('')
+    .some((_, from) => 3 * wanted.filter((one, at) => words[from + at] !== one).length <= wanted.length);
+}
+
 /** Returns recognised words in lower case, with a comma for each pause. */
 export function spokenWords(text: string): string {
   return text
@@ -98,7 +119,8 @@ export function spokenWords(text: string): string {
 
 export function readCallee(text: string): CalleeRemark | undefined {
   const words = spokenWords(text).replaceAll(HUMAN, ',');
-  return REMARKS.find(([, wording]) => wording.test(words))?.[0];
+  const remark = REMARKS.find(([, wording]) => wording.test(words))?.[0];
+  return remark ?? (MACHINE_SENTENCES.some((one) => containsRoughly(words, one)) ? 'machine' : undefined);
 }
 
 /**

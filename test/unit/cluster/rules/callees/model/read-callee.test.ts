@@ -20,6 +20,17 @@ cases<string>('what a callee says about the call', readCallee, [
     '您拨打的电话正在通话中',
     'Please leave a message after the tone.',
   ),
+  // As Whisper has heard them over a noisy line.
+  ...rows(
+    'machine',
+    '一尝试联系的用户无法接听,请再提示因后路至留言。',
+    '以常识联系的用户无法接听请在提示因厚度之留言',
+    '通话以转至以音留言',
+    '请在敌一声后留言',
+    '请代理一声后留言',
+    '我是低筑的智囊助理,请问有什么事?',
+    '请留下姓名和来定人意。',
+  ),
   ...rows('died', '他已经去世了', '我爸上个月过世了，别再打了', '人已经死了', '她不在人世了'),
   ...rows('mayHaveDied', '他已经走了', '人没了', '我妈上个月不在了'),
   ...rows('wrongNumber', '你打错了', '没有这个人', '不认识', '号码不对'),
@@ -43,6 +54,10 @@ cases<string>('what a callee says about the call', readCallee, [
     '做了人工关节',
     '是我本人',
     '不满意',
+    '你们的电话正在通话中',
+    '请留下姓名和电话',
+    '我试过联系医生，没有人接听',
+    '我想给医生留言',
   ),
 ]);
 
