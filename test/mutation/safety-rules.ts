@@ -33,6 +33,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/call-control/calls/model/call-outcome.ts',
       'appliance/call-control/emergency/',
       'appliance/call-control/emergency/emergency-feed.ts',
+      'appliance/call-control/failover/model/find-cut-off.ts',
       'appliance/call-control/inbound/admission.ts',
       'appliance/call-control/inbound/rejected-emergencies.ts',
       'appliance/call-control/routing/model/decide-route.ts',

@@ -14,6 +14,7 @@ import type { LegEnded, LegRouter } from '../calls/leg-router.js';
 import type { CallbackRequest, CallState, Party, QueuePosition } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import { isOfferedByOtherNode } from '../calls/model/tie-trunk.js';
+import type { Callers } from '../acd/model/callers.js';
 import type { DialPlan } from '../routing/dial-plan.js';
 import type { TrunkSelector } from '../trunks/trunk-selector.js';
 import { numberOf, type CallbackService, type CallbackServiceOptions } from './callback-service.js';
@@ -111,6 +112,25 @@ export class CallbackCalls {
    */
   onEmergencyRejected(state: CallState, hasHungUp: boolean): void {
     if (!this.#continuesInNewCall(state)) this.#options.callbacks.requestForRejectedCall(state, hasHungUp);
+  }
+
+  /**
+   * Queues callbacks for the callers of a node that has yielded its address after a partition.
+   * @param homeNodeId Home node of a service address that this node holds.
+   */
+  onCutOff({ calls, entries }: Callers, homeNodeId: string): void {
+    const { callbacks } = this.#options;
+    callbacks.restore(
+      entries.flatMap((entry) =>
+        entry.callback ? { ...entry, callback: { ...entry.callback, homeNodeId } } : [],
+      ),
+    );
+    for (const left of calls) {
+      const call = { ...left, homeNodeId };
+      if (call.callback !== undefined) callbacks.callClosed(call);
+      else if (!(isUrgent(call) ? this.#continuesInNewCall(call) : this.isOnTheLine(numberOf(call))))
+        callbacks.requestForLostCall(call);
+    }
   }
 
   /** Handles the end of any call. An answered emergency without an outcome is called back, unless this was its last callback. */

@@ -433,6 +433,12 @@ export class CallbackService implements LegOwner {
     return ofAddress.map(({ entryId }) => entryId);
   }
 
+  /** Lists the queue entries of a service address's waiting requests. */
+  listEntries(homeNodeId: string): readonly QueueEntry[] {
+    const { entries } = this.#options.queue.state;
+    return this.listPendingIds(homeNodeId).flatMap((entryId) => entries[entryId] ?? []);
+  }
+
   /** Removes a waiting request that another site has dealt with, and leaves its record as it is. */
   drop(entryId: string): void {
     if (this.#pending.has(entryId)) this.#leaveQueue(entryId);

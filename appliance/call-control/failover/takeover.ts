@@ -19,6 +19,7 @@ import { adoptCalls, NO_PAST, readPastCalls, type PastCalls } from './adopt-call
 import type { CallRecovery } from './call-recovery.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
+import type { CallbackCalls } from '../callbacks/callback-calls.js';
 import type { CallbackService } from '../callbacks/callback-service.js';
 import type { AttendedTransfers } from '../transfers/attended-transfer.js';
 import type { Partner } from '../replication/partner-sync.js';
@@ -27,8 +28,10 @@ import type { SrtpCounterSync } from '../replication/srtp-counter-sync.js';
 import type { MediaPort } from '../ports/media-port.js';
 import type { SignallingPort } from '../ports/signalling-port.js';
 import type { Holding } from '../replication/address-ownership.js';
+import type { Callers } from '../acd/model/callers.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
 import { readSeat } from '../replication/model/decode-live-records.js';
+import { findCutOff, listIds, type LastTakeover } from './model/find-cut-off.js';
 import { auditTakeover } from './model/takeover-report.js';
 
 /** The SIP engine's takeover commands. Each rejects on failure. */
@@ -52,7 +55,8 @@ export interface TakeoverOptions {
     readonly recovery: CallRecovery;
     readonly calls: Pick<CallRegistry, 'states'>;
     readonly seats: Pick<SeatRegistry, 'areAllOurs' | 'batch' | 'inherit' | 'setHolder'>;
-    readonly callbacks: Pick<CallbackService, 'requestForLostCall'>;
+    readonly callbacks: Pick<CallbackService, 'listEntries' | 'requestForLostCall'>;
+    readonly callbackCalls: Pick<CallbackCalls, 'onCutOff'>;
     readonly transfers: Pick<AttendedTransfers, 'adoptDetachedLegs'>;
     readonly partner: Pick<Partner, 'isUp' | 'send'>;
   };
@@ -76,10 +80,10 @@ export interface TakeoverOptions {
 }
 
 /** The takeover record in live state, keyed by home node ID. */
-export interface TakeoverRecord {
+export interface TakeoverRecord extends LastTakeover {
   readonly generation: number;
   /** The report of the last takeover from the partner. */
-  readonly note?: TakeoverReport;
+  readonly note?: TakeoverReport | undefined;
 }
 
 /** Written before a takeover runs, for the next process in case this one does not live to complete it. */
@@ -109,14 +113,16 @@ const HANDOFF_RETENTION_MS = 5000;
  */
 const HANDOFF_RETENTION_MS_MAX = 10_000;
 const HANDOFF_POLL_INTERVAL_MS = 1000;
-/** Maximum clock difference between partners; with more, planned moves are refused. */
-const CLOCK_SKEW_MS_MAX = 2000;
 /** Twice the interval for which writes are batched (redis-live-records.ts, redis-continuity.ts). */
 const PARTNER_WRITES_MS = 10;
 
 /** Whether the caller was connected when the node failed and has since disappeared without a BYE. */
 function isLost({ caller, name }: CallState, alive: ReadonlySet<string>): boolean {
   return caller.isAnswered && name !== 'ended' && !alive.has(caller.legId);
+}
+
+function idsOf({ calls, entries }: PastCalls): readonly string[] {
+  return listIds({ calls, entries: [...entries.values()] });
 }
 
 export function openEnginePort(path: string, clock: Clock): EnginePort {
@@ -136,6 +142,8 @@ export class Takeover {
   /** The last generation in which all of an address's calls were here, keyed by home node ID. */
   readonly #completed = new Map<string, number>();
   readonly #notes = new Map<string, TakeoverReport>();
+  /** What the last takeover of each address has adopted, keyed by home node ID. */
+  readonly #adoptedIds = new Map<string, readonly string[]>();
   /** The takeovers that previous processes started, keyed by home node ID. */
   #started: ReadonlyMap<string, unknown> = new Map();
   /** When each address moved to the partner, keyed by home node ID. */
@@ -183,10 +191,11 @@ export class Takeover {
     for (;;) {
       try {
         for (const [homeNodeId, taken] of await liveRecords.all('takeover')) {
-          const { generation, note } = taken as TakeoverRecord;
+          const { generation, note, adoptedIds } = taken as TakeoverRecord;
           this.#taken.set(homeNodeId, generation);
           this.#completed.set(homeNodeId, generation);
           if (note !== undefined) this.#notes.set(homeNodeId, note);
+          if (adoptedIds !== undefined) this.#adoptedIds.set(homeNodeId, adoptedIds);
         }
         this.#started = await liveRecords.all('takeoverStart');
         return;
@@ -262,7 +271,8 @@ export class Takeover {
 
   #persistTakeover(homeNodeId: string, generation: number): void {
     const note = this.#notes.get(homeNodeId);
-    const taken: TakeoverRecord = note === undefined ? { generation } : { generation, note };
+    const adoptedIds = this.#adoptedIds.get(homeNodeId);
+    const taken: TakeoverRecord = { generation, ...(note && { note }), ...(adoptedIds && { adoptedIds }) };
     this.#options.liveRecords.put('takeover', homeNodeId, taken);
   }
 
@@ -275,11 +285,11 @@ export class Takeover {
     const isTaken = this.#untilTaken(homeNodeId, generation);
     this.#leaving.set(homeNodeId, isTaken);
     const { control, engine } = this.#options;
-    const left = control.recovery.handOff(homeNodeId, isTaken);
-    void this.#try('request callbacks for calls unknown to the partner', async () => {
-      await isTaken;
-      await this.#callBackUnknown(homeNodeId, generation, left);
-    });
+    const entries = control.callbacks.listEntries(homeNodeId);
+    const calls = control.recovery.handOff(homeNodeId, isTaken);
+    void this.#try('request callbacks for calls unknown to the partner', () =>
+      this.#callBackUnknown(homeNodeId, generation, { calls, entries }),
+    );
     void this.#try('release SIP dialogs', () => engine.release(homeNodeId, generation));
     void this.#try('delete released SIP dialogs', async () => {
       await isTaken;
@@ -287,27 +297,35 @@ export class Takeover {
     });
   }
 
-  /**
-   * Calls back the callers that the partner does not know. During a partition both nodes hold the address, and the
-   * partner has only the calls from before it began, so calls that arrived here since then are cut off.
-   */
-  async #callBackUnknown(homeNodeId: string, generation: number, left: readonly CallState[]): Promise<void> {
+  /** Has the callers called back whom the partner has never had. A callback needs an address, so its holder does that. */
+  async #callBackUnknown(homeNodeId: string, generation: number, left: Callers): Promise<void> {
     const { control, partnerRecords, log } = this.#options;
-    const own = [...this.#isHere.keys()].find((one) => this.#isHere.get(one) === true);
-    if (left.length === 0 || own === undefined || partnerRecords === undefined) return;
+    const fromPartner = this.#adoptedIds.get(homeNodeId) ?? [];
+    await this.untilHandedOff(homeNodeId);
+    if (listIds(left).length === 0 || partnerRecords === undefined) return;
     const taken = (await partnerRecords.all('takeover')).get(homeNodeId) as TakeoverRecord | undefined;
-    if (taken?.generation !== generation || taken.note === undefined) return;
-    const sinceWallMs = taken.note.atWallMs + CLOCK_SKEW_MS_MAX;
-    const there = await partnerRecords.all('call');
-    const unknown = left.filter(
-      ({ callId, openedWallMs }) => openedWallMs > sinceWallMs && !there.has(callId),
-    );
-    if (unknown.length === 0) return;
+    if (taken === undefined || taken.generation < generation) return;
+    const { calls, entries } = findCutOff(left, taken, [
+      ...idsOf(await readPastCalls(partnerRecords)),
+      ...listIds({ calls: control.calls.states, entries: [] }),
+      ...fromPartner,
+      // The address may be back already.
+      ...(this.#adoptedIds.get(homeNodeId) ?? []),
+    ]);
+    if (calls.length + entries.length === 0) return;
     log.warn(
-      { homeNodeId, calls: unknown.length },
+      { homeNodeId, calls: calls.length, callbacks: entries.length },
       'handed-off calls are unknown to the partner; requesting callbacks',
     );
-    for (const call of unknown) control.callbacks.requestForLostCall({ ...call, homeNodeId: own });
+    const own = [...this.#isHere.keys()].find((one) => this.#isHere.get(one) === true);
+    if (own !== undefined) control.callbackCalls.onCutOff({ calls, entries }, own);
+    else
+      // One message for each, because the link limits their size.
+      for (const callers of [
+        ...entries.map((entry) => ({ calls: [], entries: [entry] })),
+        ...calls.map((call) => ({ calls: [call], entries: [] })),
+      ])
+        control.partner.send({ kind: 'cutOff', callers, homeNodeId });
   }
 
   /**
@@ -366,6 +384,7 @@ export class Takeover {
     await Promise.race([relay, clock.sleep(RELAY_TIMEOUT_MS)]);
     // If the address has already left, nothing would hand these calls off again.
     if (!this.#isStillHeld(homeNodeId, generation)) return false;
+    this.#adoptedIds.set(homeNodeId, idsOf(past));
     await adoptCalls(past, {
       control,
       signalling,

@@ -10,6 +10,7 @@ import type { SeatCommand } from '../routing/model/feature-codes.js';
 import type { TestMessage } from '../diagnostics/model/test-protocol.js';
 import type { OwnLeg } from '../emergency/model/own-legs.js';
 import type { OwnCallNews } from '../emergency/own-calls.js';
+import type { Callers } from '../acd/model/callers.js';
 import type { LinesInUse } from '../trunks/trunk-capacity.js';
 import type { ServiceRoute } from '../trunks/trunk-registration.js';
 import type { QueueMessage } from '../acd/model/queue-messages.js';
@@ -60,6 +61,8 @@ export type PartnerMessage =
   | ({ readonly kind: 'serviceRoute' } & ServiceRoute)
   /** The caller with this number has been served or queued by the sender, so the receiver must not call back. */
   | { readonly kind: 'callbackOver'; readonly number: string }
+  /** The sender has yielded this address after a partition and has no other, so the receiver must call these back. */
+  | { readonly kind: 'cutOff'; readonly callers: Callers; readonly homeNodeId: string }
   /** The outside legs that the sender has dialled by itself. */
   | { readonly kind: 'ownLegs'; readonly legs: readonly OwnLeg[] }
   | { readonly kind: 'ownCallNews'; readonly news: OwnCallNews }
@@ -135,6 +138,7 @@ const FIELDS: Readonly<Record<PartnerMessage['kind'], Readonly<Record<string, st
   lines: { lines: 'object' },
   serviceRoute: { key: 'string', route: 'string' },
   callbackOver: { number: 'string' },
+  cutOff: { callers: 'object', homeNodeId: 'string' },
   ownLegs: { legs: 'object' },
   ownCallNews: { news: 'object' },
   testNotice: { testId: 'string', number: 'string', callerId: 'string', forMs: 'number' },

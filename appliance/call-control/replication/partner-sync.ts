@@ -20,6 +20,7 @@ import type { TestCalls } from '../diagnostics/test-calls.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { OwnLeg } from '../emergency/model/own-legs.js';
 import type { OwnCallNews } from '../emergency/own-calls.js';
+import type { Callers } from '../acd/model/callers.js';
 import type { LinesInUse } from '../trunks/trunk-capacity.js';
 import type { ServiceRoute } from '../trunks/trunk-registration.js';
 import type { QueueMessage } from '../acd/model/queue-messages.js';
@@ -68,6 +69,8 @@ export interface PartnerOptions {
   readonly onPartnerQueueEntry: (entry: QueueEntry) => void;
   /** Called when callbacks to this number are no longer needed. */
   readonly onCallbackOver: (number: string) => void;
+  /** Receives the callers whom the partner cannot call back, because it holds no address. */
+  readonly onCutOff: (callers: Callers, homeNodeId: string) => void;
   /** Called when the partner's callers become unknown; they may still be waiting. */
   readonly onCallersUnknown: () => void;
   /** Called when the partner has sent all its state, with its calls that occupy local seats. */
@@ -98,6 +101,7 @@ type ForwardedMessage =
           | 'serviceRoute'
           | 'ringing'
           | 'callbackOver'
+          | 'cutOff'
           | 'ownLegs'
           | 'ownCallNews'
           | 'testNotice'
@@ -331,6 +335,7 @@ export class Partner {
       case 'serviceRoute':
       case 'ringing':
       case 'callbackOver':
+      case 'cutOff':
       case 'ownLegs':
       case 'ownCallNews':
       case 'testNotice':
@@ -376,6 +381,9 @@ export class Partner {
         break;
       case 'callbackOver':
         onCallbackOver(message.number);
+        break;
+      case 'cutOff':
+        this.#options.onCutOff(message.callers, message.homeNodeId);
         break;
       case 'ownLegs':
         this.#options.onOwnLegs(message.legs);

@@ -45,6 +45,7 @@ export function wirePartner(
       later().emergencyClosing.onQueueEntry(entry);
     },
     onCallbackOver: callbackCalls.onPartnerCallbackOver.bind(callbackCalls),
+    onCutOff: callbackCalls.onCutOff.bind(callbackCalls),
     onOwnLegs: ownLegs.onPartner.bind(ownLegs),
     onOwnCallNews: ownCalls.onNews.bind(ownCalls),
     onCallersUnknown: () => {

@@ -349,6 +349,29 @@ spec('a seat that is in a call', (it) => {
   });
 });
 
+spec('the callers of a node that has yielded after a partition', (it) => {
+  it('are called back by the partner, unless they have called again', async () => {
+    const { clock, a, b } = await openPair();
+    const again = '13700137000';
+    b.disconnect();
+    const [gone = ''] = [OTHER, PATIENT, again].map((number) => b.calls(number, EMERGENCY));
+    await clock.advance(SOON_MS);
+    b.control.sip.onLeg({ kind: 'ended', legId: `${gone}-0`, by: 'party', cause: 'hung up' });
+    a.calls(again, EMERGENCY);
+    await clock.advance(SOON_MS);
+    const entries = b.control.callbacks.listEntries('b');
+    const calls = b.control.recovery.handOff('b', clock.sleep(5000));
+    a.connect(b);
+    b.control.partner.send({ kind: 'cutOff', callers: { calls, entries }, homeNodeId: 'a' });
+    await clock.advance(SOON_MS);
+    const owed = a.control.callbacks.listEntries('a').filter(({ emergency }) => emergency !== undefined);
+    assert.equal(
+      owed.map(({ callback }) => callback?.number.slice(-11)),
+      [OTHER, PATIENT],
+    );
+  });
+});
+
 spec('an internal error', (it) => {
   it("ends only the affected call, even one that was waiting for the partner's call state", async () => {
     const { clock, a, b } = await openPair();

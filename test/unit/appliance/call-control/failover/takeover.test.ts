@@ -2,6 +2,7 @@ import { Takeover, type TakeoverOptions } from '#appliance/call-control/failover
 import { openCall } from '#appliance/call-control/calls/model/next-call-state.js';
 import type { CallState } from '#appliance/call-control/calls/model/call-types.js';
 import type { Holding } from '#appliance/call-control/replication/address-ownership.js';
+import type { Callers } from '#appliance/call-control/acd/model/callers.js';
 import { openEntry } from '#appliance/call-control/acd/model/queue-entry.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
@@ -41,7 +42,12 @@ class Bench {
     areAllOurs: false,
   };
 
-  readonly partner = { isUp: false, send: () => undefined };
+  readonly partner = {
+    isUp: false,
+    send: ({ callers }: { readonly callers?: Callers }) => {
+      if (callers !== undefined) this.#noteCutOff(callers, 'the partner');
+    },
+  };
   /** Resolves when rtpengine responds. */
   relay = Promise.resolve();
   /** Resolves when the SIP engine reports its dialogs. */
@@ -91,7 +97,9 @@ class Bench {
       calls: { states: this.calls },
       partner: this.partner,
       seats: this.seats,
+      callbackCalls: { onCutOff: this.#noteCutOff.bind(this) },
       callbacks: {
+        listEntries: () => [],
         requestForLostCall: ({ callId, homeNodeId }: CallState) =>
           void this.calledBack.push(`${callId} by ${homeNodeId}`),
       },
@@ -128,6 +136,10 @@ class Bench {
       },
       log: openLog({ name: 'test', level: 'silent' }),
     });
+  }
+
+  #noteCutOff({ calls }: Callers, by: string): void {
+    this.calledBack.push(...calls.map(({ callId }) => `${callId} by ${by}`));
   }
 
   /** Reports the holder several times, as the real poll does. */
@@ -311,6 +323,23 @@ spec('takeover', (it) => {
     await bench.hold('a', 'b', 2);
     await bench.clock.advance(6000);
     assert.equal(bench.calledBack, ['since by b']);
+  });
+
+  it('has a partner that has never lost its address call back only those who arrived here', async () => {
+    const partner = new FakeLiveRecords();
+    const bench = new Bench(new FakeLiveRecords(), partner);
+    const party = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;
+    const opened = (callId: string) => openCall({ ...CALL, callId, homeNodeId: 'b', party }, START_WALL_MS);
+    partner.put('call', 'adopted', opened('adopted'));
+    await bench.hold('b', 'a', 2);
+    const taken = (await bench.liveRecords.all('takeover')).get('b') as { readonly adoptedIds: unknown };
+    assert.equal(taken.adoptedIds, ['adopted']);
+    partner.remove('call', 'adopted');
+    partner.put('takeover', 'b', { generation: 3 });
+    bench.left = [opened('adopted'), opened('since')];
+    await bench.hold('b', 'b', 3);
+    await bench.clock.advance(6000);
+    assert.equal(bench.calledBack, ['since by the partner']);
   });
 
   it('adopts nothing if the address leaves again while waiting for rtpengine', async () => {
