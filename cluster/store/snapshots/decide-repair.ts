@@ -106,7 +106,9 @@ export function decideSnapshotRepair({ snapshots, log, soleVoter }: RepairEviden
   const base = older.findLast(({ metadata }) => metadata !== undefined);
   const setAsideIds = idsOf(older.filter(({ metadata }) => metadata === undefined));
   if (log !== undefined && canRollBack(base, log)) return { setAsideIds: [...setAsideIds, newest.id] };
-  if (newest.data !== 'whole' || (log !== undefined && !continuesFrom(log, newest.index)))
+  // A full disk stops step 2 without an error, and then step 3.
+  const hasData = newest.data === 'whole' || (newest.data === 'pending' && base !== undefined);
+  if (!hasData || (log !== undefined && !continuesFrom(log, newest.index)))
     return { refusal: 'unrepairable' };
   const confirmed = soleVoter && { Configuration: { Servers: [soleVoter] }, ConfigurationIndex: 1 };
   const membership = (log && findMembership(newest, base, log)) ?? confirmed;

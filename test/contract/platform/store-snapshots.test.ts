@@ -30,7 +30,7 @@ async function interruptSnapshot(t: TestContext, voter: SoleVoter, kind: Kind) {
   await cp(`${before}/raft.db`, `${dataFolder}/raft.db`);
   for (const name of { first: [], incremental: [olderId], full: [olderId, `${olderId}.db`] }[kind])
     await cp(`${before}/rsnapshots/${name}`, `${snapshotFolder}/${name}`, { recursive: true });
-  return { newest: `${snapshotFolder}/${id}`, older: `${snapshotFolder}/${olderId}` };
+  return { newest: `${snapshotFolder}/${id}`, older: `${snapshotFolder}/${olderId}`, before, olderId };
 }
 
 async function startWithRows(t: TestContext, kind: Kind): Promise<SoleVoter> {
@@ -46,17 +46,25 @@ async function listAlarms({ node }: SoleVoter): Promise<readonly string[]> {
   return decideSnapshotAlarms(members, clock.wallMs()).map(({ code }) => code);
 }
 
-type Damage = (paths: { readonly newest: string; readonly older: string }) => Promise<void>;
+type Damage = (paths: Awaited<ReturnType<typeof interruptSnapshot>>) => Promise<void>;
 const metadataOf =
   (text: string): Damage =>
   ({ newest }) =>
     writeFile(`${newest}/meta.json`, text);
 const deleteOlderMetadata: Damage = ({ older }) => rm(`${older}/meta.json`);
+/** On a full disk, rqlited does not notice that it has failed to apply the changes, and goes on to empty the metadata. */
+const leaveChangesUnapplied: Damage = async (paths) => {
+  const { newest, before, olderId } = paths;
+  await cp(`${before}/rsnapshots/${olderId}.db`, `${newest}.db`);
+  await cp(`${before}/db.sqlite-wal`, `${newest}.db-wal`);
+  await metadataOf('')(paths);
+};
 
 const STATES: readonly (readonly [name: string, kind: Kind, damage: Damage, keptFiles: number])[] = [
   ['empty metadata of its first snapshot', 'first', metadataOf(''), 2],
   ['empty metadata of an incremental snapshot', 'incremental', metadataOf(''), 1],
   ['torn metadata of an incremental snapshot', 'incremental', metadataOf('{"Version":1,"ID\0\0\0'), 1],
+  ['empty metadata over changes that are not applied', 'incremental', leaveChangesUnapplied, 1],
   ['empty metadata of a full snapshot', 'full', metadataOf(''), 2],
   [
     'a full snapshot whose data never reached the disk',

@@ -86,7 +86,12 @@ cases('metadata that is damaged after its data has replaced the previous', decid
     { snapshots: [intact(10, 'none'), intact(20, 'broken')] },
     'unrepairable',
   ],
-  ['is not rebuilt over unapplied changes', { snapshots: [damaged(20, 'pending')] }, 'unrepairable'],
+  ['is not rebuilt alone over unapplied changes', { snapshots: [damaged(20, 'pending')] }, 'unrepairable'],
+  [
+    'is rebuilt over them if the snapshot before remains',
+    { snapshots: [intact(10, 'none'), damaged(20, 'pending')] },
+    rebuilt('a since 3'),
+  ],
 ]);
 
 cases('a damaged snapshot that has replaced nothing', decide, [
