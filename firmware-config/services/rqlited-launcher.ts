@@ -138,6 +138,9 @@ const REPAIR_SNAPSHOTS = [
   '{ is_tidy && [ ! -e "$kept" ]; } || ' +
     'report=$("$node" --jitless "$repair" "$data" "$kept" "${id#*=}" "${address#*=}" "$confirmed") || true',
   'echo "$report" >"$launched.new"; chmod 644 "$launched.new"; mv "$launched.new" "$launched.snapshot"',
+  // rqlited would start from the database alone, and lack those changes.
+  'for wal in "$data"/rsnapshots/*.db-wal; do [ ! -s "$wal" ] || [ ! -e "${wal%-wal}" ] || ' +
+    '{ echo "the changes in $wal could not be applied" >&2; exit 1; }; done',
 ].join('; ');
 
 /**

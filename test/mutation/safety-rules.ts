@@ -208,6 +208,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
     sources: [
       'cluster/dr/member-files.ts',
       'cluster/store/snapshots/decide-repair.ts',
+      'cluster/store/snapshots/wal.ts',
       'ops/console/store-menu.ts',
       'ops/console/vault-keys.ts',
       'ops/disks/',

@@ -31,9 +31,9 @@ export interface Snapshot {
   readonly index: number;
   /** Undefined if the file is missing, empty or torn. */
   readonly metadata: SnapshotMetadata | undefined;
-  /** `pending` has changes that rqlited applies at its start, but only if it finds an older snapshot as well. */
-  readonly data: 'whole' | 'pending' | 'broken' | 'none';
-  /** The size of the database with those changes. */
+  /** The state of `ID.db`, after any changes that lay beside it have been applied. */
+  readonly data: 'whole' | 'broken' | 'none';
+  /** The size of that file. */
   readonly bytes: number;
 }
 
@@ -55,7 +55,9 @@ export type SnapshotRepair =
   /** `membersUnknown`: the data is whole, but a guess at the voters could give the site a second store. */
   | { readonly refusal: 'membersUnknown' | 'unrepairable' };
 
-const idsOf = (snapshots: readonly Snapshot[]): readonly string[] => snapshots.map(({ id }) => id);
+const isDamaged = ({ metadata, data }: Snapshot): boolean => metadata === undefined || data === 'broken';
+const listDamaged = (snapshots: readonly Snapshot[]): readonly string[] =>
+  snapshots.filter(isDamaged).map(({ id }) => id);
 
 /** Whether the log's entries after an index follow it without a gap. */
 function continuesFrom(log: RaftLog, index: number): boolean {
@@ -89,9 +91,9 @@ function decideForIntact(newest: Snapshot, older: readonly Snapshot[]): Snapshot
   const { metadata, data, bytes } = newest;
   const previous = older.at(-1);
   // rqlited completes step 2 by itself.
-  const canComplete = previous?.metadata !== undefined && (data === 'pending' || previous.data === 'whole');
+  const canComplete = previous?.metadata !== undefined && previous.data === 'whole';
   if (data !== 'whole' && !canComplete) return { refusal: 'unrepairable' };
-  const setAsideIds = idsOf(older.filter((one) => one.metadata === undefined));
+  const setAsideIds = listDamaged(older);
   // It then leaves the size at 0, and no node can join from such a snapshot.
   return metadata?.Size === 0 && data !== 'none'
     ? { setAsideIds, metadata: { ...metadata, Size: bytes } }
@@ -101,14 +103,12 @@ function decideForIntact(newest: Snapshot, older: readonly Snapshot[]): Snapshot
 export function decideSnapshotRepair({ snapshots, log, soleVoter }: RepairEvidence): SnapshotRepair {
   const [newest, older] = [snapshots.at(-1), snapshots.slice(0, -1)];
   if (newest === undefined) return { setAsideIds: [] };
-  if (newest.metadata !== undefined && newest.data !== 'broken') return decideForIntact(newest, older);
+  if (!isDamaged(newest)) return decideForIntact(newest, older);
 
   const base = older.findLast(({ metadata }) => metadata !== undefined);
-  const setAsideIds = idsOf(older.filter(({ metadata }) => metadata === undefined));
+  const setAsideIds = listDamaged(older);
   if (log !== undefined && canRollBack(base, log)) return { setAsideIds: [...setAsideIds, newest.id] };
-  // A full disk stops step 2 without an error, and then step 3.
-  const hasData = newest.data === 'whole' || (newest.data === 'pending' && base !== undefined);
-  if (!hasData || (log !== undefined && !continuesFrom(log, newest.index)))
+  if (newest.data !== 'whole' || (log !== undefined && !continuesFrom(log, newest.index)))
     return { refusal: 'unrepairable' };
   const confirmed = soleVoter && { Configuration: { Servers: [soleVoter] }, ConfigurationIndex: 1 };
   const membership = (log && findMembership(newest, base, log)) ?? confirmed;

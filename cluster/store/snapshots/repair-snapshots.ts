@@ -1,5 +1,5 @@
 /** Carries out the repair of a stopped rqlited's snapshots. It can be interrupted at any point, and run again. */
-import { cp, mkdir, open, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { cp, mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { DAY_MS } from '../../base/durations.js';
 import { findJsonFile, ifMissing, replaceFile, syncPath } from '../../base/durable-file.js';
 import { describeErrorChain } from '../../base/errors.js';
@@ -7,6 +7,7 @@ import { FULL_SNAPSHOT_FLAG } from '../../base/snapshot-fault.js';
 import type { SnapshotReport } from '../../contracts/node-service.js';
 import { decideSnapshotRepair, type Snapshot, type SnapshotMetadata } from './decide-repair.js';
 import { readRaftLog, type RaftLog, type RaftServer } from './raft-log.js';
+import { hasFrames, parseWal } from './wal.js';
 
 export interface RepairOptions {
   /** The Raft directory. */
@@ -23,33 +24,44 @@ export interface RepairOptions {
 /** The damaged files may include a copy of the database. */
 const KEPT = { repairs: 3, ms: 30 * DAY_MS };
 const SNAPSHOT_ID = /^\d+-\d+-\d+$/;
-const WAL_HEADER_BYTES = 32;
-const FRAME_HEADER_BYTES = 24;
+const SIGNATURE = 'SQLite format 3';
 
 const list = async (folder: string): Promise<string[]> => (await readdir(folder).catch(ifMissing)) ?? [];
 const byNumbers = (one: string, other: string): number => one.localeCompare(other, 'en', { numeric: true });
 
-async function readAt(path: string, position: number, length: number): Promise<Buffer> {
-  const file = await open(path);
-  return (await file.read(Buffer.alloc(length), 0, length, position).finally(() => file.close())).buffer;
-}
-
-async function readData(path: string): Promise<Pick<Snapshot, 'data' | 'bytes'>> {
-  const [database, wal] = await Promise.all([path, `${path}-wal`].map((one) => stat(one).catch(ifMissing)));
-  if (database === undefined) return { data: 'none', bytes: 0 };
-  if (String(await readAt(path, 0, 15)) !== 'SQLite format 3') return { data: 'broken', bytes: 0 };
-  if (wal === undefined || wal.size <= WAL_HEADER_BYTES) return { data: 'whole', bytes: database.size };
-  // The last frame has the size of the database in pages (SQLite file format, section 4.1).
-  const pageBytes = (await readAt(`${path}-wal`, 8, 4)).readUInt32BE();
-  const frame = await readAt(`${path}-wal`, wal.size - pageBytes - FRAME_HEADER_BYTES, 8);
-  return { data: 'pending', bytes: pageBytes * frame.readUInt32BE(4) };
+/**
+ * Applies the changes that lie beside a snapshot's database. rqlited does that at its start only if an older snapshot
+ * remains. On a full disk it fails to apply them without noticing, and may already have deleted that snapshot.
+ */
+async function completeData(path: string): Promise<Pick<Snapshot, 'data' | 'bytes'>> {
+  const file = await open(path, 'r+').catch(ifMissing);
+  if (file === undefined) return { data: 'none', bytes: 0 };
+  try {
+    const { buffer: start } = await file.read(Buffer.alloc(SIGNATURE.length), 0, SIGNATURE.length, 0);
+    if (String(start) !== SIGNATURE) return { data: 'broken', bytes: 0 };
+    const wal = await readFile(`${path}-wal`).catch(ifMissing);
+    if (wal !== undefined && hasFrames(wal.length)) {
+      const changes = parseWal(wal);
+      if (changes === undefined) return { data: 'broken', bytes: 0 };
+      for (const { position, content } of changes.pages) {
+        const { bytesWritten } = await file.write(content, 0, content.length, position);
+        if (bytesWritten < content.length) throw new Error(`no room for the changes of ${path}`);
+      }
+      await file.truncate(changes.bytes);
+      await file.sync();
+    }
+    for (const suffix of ['-shm', '-wal']) await rm(`${path}${suffix}`, { force: true });
+    return { data: 'whole', bytes: (await file.stat()).size };
+  } finally {
+    await file.close();
+  }
 }
 
 async function readSnapshot(folder: string, id: string): Promise<Snapshot> {
   const [term = 0, index = 0] = id.split('-').map(Number);
   const found = (await findJsonFile(`${folder}/${id}/meta.json`)) as SnapshotMetadata | null | undefined;
   const metadata = found?.ID === id ? found : undefined;
-  return { id, term, index, metadata, ...(await readData(`${folder}/${id}.db`)) };
+  return { id, term, index, metadata, ...(await completeData(`${folder}/${id}.db`)) };
 }
 
 function findLog({ folder, say }: RepairOptions): RaftLog | undefined {

@@ -27,6 +27,7 @@ async function interruptSnapshot(t: TestContext, voter: SoleVoter, kind: Kind) {
   await voter.node.takeSnapshot();
   await voter.node.powerOff();
   const [id = ''] = voter.snapshotIds;
+  await cp(`${dataFolder}/raft.db`, `${before}/shortened-raft.db`);
   await cp(`${before}/raft.db`, `${dataFolder}/raft.db`);
   for (const name of { first: [], incremental: [olderId], full: [olderId, `${olderId}.db`] }[kind])
     await cp(`${before}/rsnapshots/${name}`, `${snapshotFolder}/${name}`, { recursive: true });
@@ -52,19 +53,22 @@ const metadataOf =
   ({ newest }) =>
     writeFile(`${newest}/meta.json`, text);
 const deleteOlderMetadata: Damage = ({ older }) => rm(`${older}/meta.json`);
-/** On a full disk, rqlited does not notice that it has failed to apply the changes, and goes on to empty the metadata. */
-const leaveChangesUnapplied: Damage = async (paths) => {
-  const { newest, before, olderId } = paths;
+/** On a full disk, rqlited does not notice that it has failed to apply the changes, and goes on. */
+const leaveChangesUnapplied: Damage = async ({ newest, before, olderId }) => {
   await cp(`${before}/rsnapshots/${olderId}.db`, `${newest}.db`);
   await cp(`${before}/db.sqlite-wal`, `${newest}.db-wal`);
-  await metadataOf('')(paths);
 };
 
 const STATES: readonly (readonly [name: string, kind: Kind, damage: Damage, keptFiles: number])[] = [
   ['empty metadata of its first snapshot', 'first', metadataOf(''), 2],
   ['empty metadata of an incremental snapshot', 'incremental', metadataOf(''), 1],
   ['torn metadata of an incremental snapshot', 'incremental', metadataOf('{"Version":1,"ID\0\0\0'), 1],
-  ['empty metadata over changes that are not applied', 'incremental', leaveChangesUnapplied, 1],
+  [
+    'empty metadata over changes that are not applied',
+    'incremental',
+    (paths) => leaveChangesUnapplied(paths).then(() => metadataOf('')(paths)),
+    1,
+  ],
   ['empty metadata of a full snapshot', 'full', metadataOf(''), 2],
   [
     'a full snapshot whose data never reached the disk',
@@ -102,6 +106,26 @@ spec('a sole voter that was stopped during a snapshot', { deadlineMs: 60_000 }, 
     await voter.node.powerOn();
     await voter.assertAllRows();
     assert.equal([existsSync(`${older}.db`), await listAlarms(voter)], [false, []]);
+  });
+
+  it('applies the changes of its only snapshot, and does not start without them', async (t) => {
+    const voter = await startWithRows(t, 'incremental');
+    const { node } = voter;
+    const paths = await interruptSnapshot(t, voter, 'incremental');
+    await leaveChangesUnapplied(paths);
+    await rm(paths.older, { recursive: true });
+    // The log can no longer make up for the snapshot.
+    await cp(`${paths.before}/shortened-raft.db`, `${node.dataFolder}/raft.db`);
+    const wal = await readFile(`${paths.newest}.db-wal`);
+    await writeFile(`${paths.newest}.db-wal`, wal.subarray(0, -100));
+    await node.powerOn();
+    await node.untilOpenedOrExited();
+    assert.equal([node.isStoreRunning, await listAlarms(voter)], [false, ['snapshotDamaged']]);
+
+    await node.powerOff();
+    await writeFile(`${paths.newest}.db-wal`, wal);
+    await node.powerOn();
+    await voter.assertAllRows();
   });
 
   it('does not elect itself if another voter has joined since the snapshot before', async (t) => {

@@ -1,6 +1,6 @@
-/** Kills a sole voter in the middle of its snapshots, and cuts the power of its disk (docs/adr/0161). */
-import { execFileSync } from 'node:child_process';
-import { readdirSync, statSync } from 'node:fs';
+/** Kills a sole voter in the middle of its snapshots, and fills its disk or cuts its power (docs/adr/0161). */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { readdirSync, rmSync, statfsSync, statSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { RealClock } from '#cluster/base/clock.js';
 import { FULL_SNAPSHOT_FLAG } from '#cluster/base/snapshot-fault.js';
@@ -38,7 +38,7 @@ function openDisk(t: TestContext) {
   const mount = ({ dataFolder }: EpochNode) => run('mount', '-o', 'loop,commit=600', image, dataFolder);
   return {
     insert: async (node: EpochNode): Promise<void> => {
-      run('mkfs.ext4', '-q', '-N', '1000', '-J', 'size=16', '-E', 'lazy_itable_init=0', image, '2G');
+      run('mkfs.ext4', '-qm0', '-N', '1000', '-J', 'size=16', '-E', 'lazy_itable_init=0', image, '2G');
       mount(node);
       t.defer(() => node.powerOff().then(() => void run('umount', '--lazy', node.dataFolder)));
     },
@@ -82,6 +82,30 @@ spec('a sole voter', { deadlineMs: 900_000 }, (it) => {
     const voter = await SoleVoter.start(t, FREQUENT_SNAPSHOTS, openDisk(t).insert);
     const { emptyMetadata = 0, halfDeleted = 0 } = await killRepeatedly(t, voter, 100);
     assert.ok(emptyMetadata > 0 && halfDeleted > 0, 'no kill has left one of the damaged states');
+  });
+
+  it('loses no acknowledged row if its disk fills up at any point of a snapshot', async (t) => {
+    const voter = await SoleVoter.start(t, SHORT_LOG, openDisk(t).insert);
+    const { node } = voter;
+    const ballast = `${node.dataFolder}/ballast`;
+    const steps = new Set<ReturnType<typeof findStep>>();
+    // The room that is left, in percent of the changes that the snapshot has to store.
+    for (let percent = 20; percent <= 130; percent += 4) {
+      await voter.write(5);
+      await node.takeSnapshot();
+      await voter.write(20);
+      const { bavail, bsize } = statfsSync(node.dataFolder);
+      const roomBytes = Math.round((percent / 100) * statSync(`${node.dataFolder}/db.sqlite-wal`).size);
+      // It fails if the file system needs the last blocks for itself, and leaves the disk full.
+      spawnSync('fallocate', ['-l', String(bavail * bsize - roomBytes), ballast]);
+      await node.takeSnapshot().catch(() => undefined);
+      await node.powerOff();
+      steps.add(findStep(voter));
+      rmSync(ballast);
+      await node.powerOn();
+      await voter.assertAllRows();
+    }
+    assert.ok(steps.has('applying'), 'no snapshot has failed to apply its changes');
   });
 
   it('loses no acknowledged row if the power fails just after a snapshot', async (t) => {

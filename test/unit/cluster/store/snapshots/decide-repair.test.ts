@@ -86,12 +86,6 @@ cases('metadata that is damaged after its data has replaced the previous', decid
     { snapshots: [intact(10, 'none'), intact(20, 'broken')] },
     'unrepairable',
   ],
-  ['is not rebuilt alone over unapplied changes', { snapshots: [damaged(20, 'pending')] }, 'unrepairable'],
-  [
-    'is rebuilt over them if the snapshot before remains',
-    { snapshots: [intact(10, 'none'), damaged(20, 'pending')] },
-    rebuilt('a since 3'),
-  ],
 ]);
 
 cases('a damaged snapshot that has replaced nothing', decide, [
@@ -139,7 +133,11 @@ cases('a damaged snapshot that has replaced nothing', decide, [
     { snapshots: [damaged(20)], log: [[2, 20]] },
     'membersUnknown',
   ],
-  ['not for an unfinished one', { snapshots: [intact(10, 'pending'), damaged(20)] }, rebuilt('a since 3')],
+  [
+    'not for a broken one',
+    { snapshots: [intact(10, 'broken'), damaged(20)] },
+    `set aside 2-10-7, ${rebuilt('a since 3')}`,
+  ],
 ]);
 
 const SIZED = rebuilt('a since 3');
@@ -150,10 +148,9 @@ cases('an intact newest snapshot', (snapshots: readonly Snapshot[]) => decide({ 
   ['leaves an intact older one to rqlited', [intact(10), intact(20)], ''],
   ['is freed of a half-deleted one', [intact(5), damaged(10, 'none'), intact(20)], 'set aside 2-10-7'],
   ['gets its size', [intact(20, 'whole', 0)], SIZED],
-  ['gets the size that its changes will give it', [intact(10, 'none'), intact(20, 'pending', 0)], SIZED],
+  ['is freed of a broken one', [intact(10, 'broken'), intact(20)], 'set aside 2-10-7'],
   ['is completed by rqlited from the data before', [intact(10), intact(20, 'none', 0)], ''],
   ['is not from older data', [intact(5), damaged(10, 'none'), intact(20, 'none')], 'unrepairable'],
   ['is lost without any data', [intact(10, 'none'), intact(20, 'none')], 'unrepairable'],
   ['is lost alone without data', [intact(20, 'none')], 'unrepairable'],
-  ['is not left alone with unapplied changes', [damaged(10, 'none'), intact(20, 'pending')], 'unrepairable'],
 ]);
