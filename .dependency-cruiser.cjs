@@ -281,7 +281,7 @@ const PACKAGE_ROOMS = [
   {
     package: 'cedar',
     names: '@cedar-policy/[^/]+',
-    room: '^(web-admin/features/recording/recordings|appliance/business/governance/sharing)/policy[.]ts$|^cluster/base/load-cedar[.]ts$',
+    room: '^(web-admin/features/recording/recordings|appliance/business/governance/sharing)/policy[.]ts$',
   },
   {
     package: 'fflate',

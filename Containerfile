@@ -1,5 +1,5 @@
 # The demo, for machines without Debian: see docs/developer/lab.md#in-a-container. It is not for production.
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 
 RUN apt-get update \
   && apt-get install -y --no-install-recommends ca-certificates tini \

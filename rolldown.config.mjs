@@ -4,7 +4,6 @@
  */
 import { execFileSync } from 'node:child_process';
 import { basename, resolve } from 'node:path';
-import { shareShapes } from './ops/tooling/setup/share-shapes.mjs';
 import { checkBundle, checkInlinePages, PATIENTS } from './ops/tooling/setup/browser-support.mjs';
 
 const here = import.meta.dirname;
@@ -98,19 +97,13 @@ const lazyFetch = {
   },
 };
 
-/** Must run last, because the bundler would remove the no-op spreads. */
-const shapes = {
-  name: 'shapes',
-  generateBundle(_options, bundle) {
-    for (const chunk of Object.values(bundle)) chunk.code = shareShapes(chunk.code);
-  },
-};
-
 /** Compiles the recorder's addon next to its program. ops/tooling/setup/programs.mjs watches the source. */
 const udpBatch = {
   name: 'udp-batch',
   writeBundle() {
     const flags = [
+      // C23, by the name that Debian 12's GCC also knows.
+      '-std=gnu2x',
       '-shared',
       '-fPIC',
       '-O2',
@@ -167,7 +160,7 @@ const common = {
     minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
   },
   transform: { define: NEVER_SET },
-  plugins: [checkInlinePages, quieten, lazyFetch, shapes],
+  plugins: [checkInlinePages, quieten, lazyFetch],
   logLevel: 'silent',
 };
 

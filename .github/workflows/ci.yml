@@ -16,15 +16,10 @@ concurrency:
 
 jobs:
   test:
-    name: Node ${{ matrix.node }}
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 24]
     timeout-minutes: 90
     runs-on: ubuntu-24.04
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       options: --privileged --init
       volumes: ['/dev:/dev', /var/tmp, /var/cache]
     steps:
@@ -36,7 +31,7 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: logs-node-${{ matrix.node }}
+          name: logs
           path: |
             artefacts/setup
             artefacts/test-logs

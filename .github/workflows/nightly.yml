@@ -30,7 +30,7 @@ jobs:
           - npm run soak -- hospital-faults --quick
     runs-on: ubuntu-24.04
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init
       volumes: ['/dev:/dev', /var/tmp, /var/cache]
     steps:

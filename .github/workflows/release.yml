@@ -18,7 +18,7 @@ jobs:
     timeout-minutes: 90
     runs-on: ubuntu-24.04
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init
       volumes: ['/dev:/dev', /var/tmp, /var/cache]
     steps:

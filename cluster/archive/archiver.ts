@@ -10,7 +10,6 @@ import { randomUUID } from 'node:crypto';
 import { stat } from 'node:fs/promises';
 import { nowOf, type Clock } from '../base/clock.js';
 import { DAY_MS, HOUR_MS } from '../base/durations.js';
-import { groupBy } from '../base/group-by.js';
 import { AGAIN, IDLE, type Job } from '../jobs/job.js';
 import type { Credentials } from '../pki/credentials.js';
 import { signValue } from '../pki/signature.js';
@@ -139,7 +138,7 @@ export class Archiver implements Job {
     for (; day !== undefined && hasRoom(); day = await records.findDay(day + 1, beforeDay))
       await attempt(this.#moveDay(records, day, nowWallMs));
     const files = (await register.read('weak')).current.filter((file) => file.series === series);
-    for (const [file, other] of groupBy(files, (one) => one.day).values()) {
+    for (const [file, other] of Map.groupBy(files, (one) => one.day).values()) {
       if (file === undefined || !hasRoom()) return;
       // A day has two files if two sites, or two runs, have each written it.
       await attempt(

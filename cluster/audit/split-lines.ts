@@ -1,5 +1,5 @@
 /**
- * Splits text at line feeds only. In Node 24, `readline` also splits at U+2028 and U+2029, which JSON strings may contain.
+ * Splits text at line feeds only. Since Node 24, `readline` also splits at U+2028 and U+2029, which JSON strings may contain.
  * @throws RangeError if a line is longer than `lengthMax` characters.
  */
 export async function* splitLines(

@@ -42,9 +42,14 @@ const RECONNECT_MS = 100;
  * A template client that is never connected. `createClient` builds a class with a method for each of 400 commands,
  * which blocks the event loop for 20 to 45 ms (measured with 5.9.0). A duplicate reuses the class and costs 0.1 ms.
  */
-const TEMPLATE_CLIENT = createClient();
+const TEMPLATE_CLIENT = createClient({
+  // With RESP3 the client would also follow a server's notice to move to another address.
+  RESP: 2,
+  // `request` has its own deadline.
+  commandOptions: { timeout: 0 },
+});
 
-export type Client = ReturnType<typeof createClient>;
+export type Client = typeof TEMPLATE_CLIENT;
 
 /**
  * The connection is recreated after this many consecutive timeouts. Such a dead connection was seen once after a Redis

@@ -174,7 +174,6 @@ export function mtlsClient<C extends Contract>(options: MtlsClientOptions): Clie
         checkServerIdentity: checkPinnedServer(credentials),
         keepAlive: true,
         timeout: CLIENT_IDLE_MS,
-        noDelay: true,
       });
       current = { agent, credentials: { ...credentials } };
     }

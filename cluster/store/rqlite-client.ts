@@ -286,7 +286,6 @@ export class RqliteClient implements StorePort {
         checkServerIdentity: checkPinnedServer(tls),
         keepAlive: true,
         timeout: IDLE_MS,
-        noDelay: true,
       });
       keepLocalConnections(httpsAgent, LOCAL_IDLE_MS);
       const authentication = { username, password };

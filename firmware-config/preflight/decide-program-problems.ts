@@ -8,12 +8,9 @@ import { findVault } from '../derive/vaults.js';
 import { HIDDEN } from './hidden-folders.js';
 import type { HostFacts } from './host-facts.js';
 
-/** Minimum minor version for each supported major version, as in `engines` of package.json. */
-const NODE_MINORS: ReadonlyMap<number, number> = new Map([
-  [20, 19],
-  [22, 12],
-]);
-const INSTALL_NODE = 'Install Node 22.12 or later (or 20.x from 20.19), or correct the path.';
+/** As in `engines` of package.json. */
+const OLDEST_NODE = 26;
+const INSTALL_NODE = `Install Node ${String(OLDEST_NODE)} or later, or correct the path.`;
 
 const SOFTHSM_MODULE = '/usr/lib/softhsm/libsofthsm2.so';
 
@@ -80,8 +77,7 @@ function oncePerFix(problems: readonly Problem[]): Problem[] {
 }
 
 function isUnsupported(version: string): boolean {
-  const [major = 0, minor = 0] = version.replace(/^v/, '').split('.').map(Number);
-  return major <= 22 && minor < (NODE_MINORS.get(major) ?? Infinity);
+  return (Number.parseInt(version.replace(/^v/, ''), 10) || 0) < OLDEST_NODE;
 }
 
 export function decideProgramProblems(facts: HostFacts, site: Site, node: NodeConfig): Problem[] {

@@ -49,7 +49,7 @@ export interface HostFacts {
   readonly unreadablePrograms: ReadonlySet<string>;
   /** Files supplied by the hospital that the configs refer to. */
   readonly namedFiles: readonly NamedFileFacts[];
-  /** Version of the Node binary that runs Wardline, such as `v20.19.0`. */
+  /** Version of the Node binary that runs Wardline, such as `v26.15.1`. */
   readonly nodeVersion?: string;
   readonly dataFolder: FolderFacts;
   readonly runFolder: FolderFacts;

@@ -25,7 +25,7 @@ export async function createCertificateRequest(
   );
   const signature = der(0x03, Buffer.from([0]), sign('sha256', signed, privateKey));
   return {
-    key: privateKey.export({ format: 'pem', type: 'pkcs8' }).toString(),
+    key: privateKey.export({ format: 'pem', type: 'pkcs8' }),
     request: certificatePem(der(SEQUENCE, signed, RSA_SHA256, signature), 'CERTIFICATE REQUEST'),
   };
 }

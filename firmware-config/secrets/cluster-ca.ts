@@ -81,7 +81,7 @@ export function createCertificate(fields: CertificateFields): DerivedCertificate
   const { issuer, key = createKey() } = fields;
   return {
     certificate: signCertificate(fields, createPublicKey(key), issuer?.key ?? key),
-    key: key.export({ format: 'pem', type: 'pkcs8' }).toString(),
+    key: key.export({ format: 'pem', type: 'pkcs8' }),
   };
 }
 

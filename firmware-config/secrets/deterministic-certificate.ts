@@ -30,6 +30,6 @@ export function deriveCertificate(seed: Buffer, name: string): DerivedCertificat
   const signature = der(0x03, Buffer.from([0]), sign(null, signed, key));
   return {
     certificate: certificatePem(der(SEQUENCE, signed, ALGORITHM, signature)),
-    key: key.export({ format: 'pem', type: 'pkcs8' }).toString(),
+    key: key.export({ format: 'pem', type: 'pkcs8' }),
   };
 }

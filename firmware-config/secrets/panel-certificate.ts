@@ -53,6 +53,6 @@ export function makePanelCertificate(seed: Buffer, { nodes, hostName }: Site): D
   const signature = Buffer.from(p256.sign(signed, seed, { lowS: false, format: 'der' }));
   return {
     certificate: certificatePem(der(SEQUENCE, signed, ECDSA_SHA256, der(0x03, Buffer.from([0]), signature))),
-    key: key.export({ format: 'pem', type: 'pkcs8' }).toString(),
+    key: key.export({ format: 'pem', type: 'pkcs8' }),
   };
 }

@@ -35,7 +35,7 @@ function bytesOf({ secret, pin, publicKeys }: JoinClaim): Buffer {
 }
 
 export function verifierOf(joinKey: string): string {
-  return createPublicKey(privateKeyOf(joinKey)).export({ format: 'pem', type: 'spki' }).toString();
+  return createPublicKey(privateKeyOf(joinKey)).export({ format: 'pem', type: 'spki' });
 }
 
 export function createJoinKey(): { readonly joinKey: string; readonly joinVerifier: string } {

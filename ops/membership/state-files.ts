@@ -168,7 +168,7 @@ export async function getFullState(node: NodeConfig): Promise<FullState> {
 }
 
 export function createPrivatePem(): string {
-  return createKey().export({ format: 'pem', type: 'pkcs8' }).toString();
+  return createKey().export({ format: 'pem', type: 'pkcs8' });
 }
 
 export function mapKeys(keyOf: (service: PkiService) => string): HostKeys {
@@ -176,7 +176,7 @@ export function mapKeys(keyOf: (service: PkiService) => string): HostKeys {
 }
 
 export function toPublicPem(key: string): string {
-  return createPublicKey(key).export({ format: 'pem', type: 'spki' }).toString();
+  return createPublicKey(key).export({ format: 'pem', type: 'spki' });
 }
 
 export function fingerprintOfPem(key: string): string {

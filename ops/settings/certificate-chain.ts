@@ -159,7 +159,7 @@ export async function buildKeyPair(
     attempt(() => buildPath(leaf, [...all, ...publicRoots])) ?? buildPath(leaf, [...publicRoots, ...all]);
   for (const one of path) checkDates(one, nowWallMs);
   const pair = {
-    key: key.export({ format: 'pem', type: 'pkcs8' }).toString(),
+    key: key.export({ format: 'pem', type: 'pkcs8' }),
     chain: toPem([leaf, ...path.slice(1, -1)]),
   };
   await shakeHands(pair, toPem(path.slice(-1))).catch((error: unknown) => {

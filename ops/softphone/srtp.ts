@@ -2,7 +2,7 @@
  * SRTP as used by desk phones: AES_CM_128_HMAC_SHA1_80 (RFC 3711) with SDES keys (RFC 4568). No MKI and no replay
  * protection.
  */
-import { createCipheriv, createHmac, timingSafeEqual, type Cipher } from 'node:crypto';
+import { createCipheriv, createHmac, timingSafeEqual, type Cipheriv } from 'node:crypto';
 
 export const SUITE = 'AES_CM_128_HMAC_SHA1_80';
 export const MASTER_BYTES = 30;
@@ -18,7 +18,7 @@ const PACKET_BYTES_MAX = 1500;
  * need a new cipher for each packet's IV.
  */
 export class CounterMode {
-  readonly #cipher: Cipher;
+  readonly #cipher: Cipheriv;
   readonly #counters = Buffer.alloc(PACKET_BYTES_MAX + BLOCK_BYTES);
 
   constructor(key: Buffer) {

@@ -12,6 +12,7 @@ import { openTriageModel, proveTriageModel } from './open-model.js';
 async function main(): Promise<void> {
   const model = await openTriageModel(process.argv[2] ?? '');
   process.send?.('ready');
+  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- the process is an EventEmitter
   for await (const [text] of on(process, 'message')) process.send?.(await model(String(text)));
 }
 

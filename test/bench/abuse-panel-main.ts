@@ -13,6 +13,7 @@ interface PanelSetUp {
 }
 
 process.on('disconnect', () => process.exit(0));
+// oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- the process is an EventEmitter
 const [{ storePort, dataKeyFile, businessUrl }] = (await once(process, 'message')) as [PanelSetUp];
 const host = '127.0.0.1';
 const panel = await panelWith('sms')({

@@ -71,7 +71,7 @@ function readTokenSecret(t: TestContext, vault: TestVault, fingerprint: string):
   const x = createHash('sha384')
     .update(/SHA-384\("(.*?)"\)/.exec(PAGE)![1]!)
     .digest('hex');
-  return token.derive(label!, ECDH.convertKey(`02${x}`, 'secp384r1', 'hex') as Buffer);
+  return token.derive(label!, ECDH.convertKey(`02${x}`, 'secp384r1', 'hex'));
 }
 
 spec('the SM profile and OpenSSL', { deadlineMs: 90_000 }, (it) => {

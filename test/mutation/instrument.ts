@@ -36,9 +36,9 @@ export async function instrument(
   const texts = new Map(sources.map((name) => [name, readFileSync(join(projectRoot, name), 'utf8')]));
   const { files, mutants } = await new Instrumenter(SILENT_LOG).instrument(
     [...texts].map(([name, content]) => ({ name, content, mutate: true })),
-    { plugins: null, excludedMutations: [], ignorers: [] },
+    { plugins: null, excludedMutations: [], ignorers: [], legacyDecorators: false },
   );
-  const options = { tsconfig: false, target: 'es2023', typescript: { onlyRemoveTypeImports: true } };
+  const options = { tsconfig: false, target: 'node26', typescript: { onlyRemoveTypeImports: true } };
   return {
     modules: Object.fromEntries(
       files.map(({ name, content }) => [compiledUrlOf(name), transformSync(name, content, options).code]),

@@ -4,7 +4,7 @@
  * A mutant of a constant takes effect only when its module is evaluated. A test file that is imported with the query
  * `?reload=URL` therefore gets new instances of that module and of those that depend on it, and shares all others.
  */
-import type { InitializeHook, LoadHook, ResolveHook } from 'node:module';
+import { registerHooks, type LoadHookSync, type ResolveHookSync } from 'node:module';
 import type { Modules } from './instrument.js';
 
 const SPEC_URL = new URL('../support/spec.js', import.meta.url).href;
@@ -22,12 +22,8 @@ function dependsOn(url: string, dependency: string): boolean {
   return dependents.has(url);
 }
 
-export const initialize: InitializeHook<Modules> = (instrumented) => {
-  modules = instrumented;
-};
-
-export const resolve: ResolveHook = async (specifier, context, next) => {
-  const resolved = await next(specifier, context);
+const resolve: ResolveHookSync = (specifier, context, next) => {
+  const resolved = next(specifier, context);
   const { url } = resolved;
   if (url === SPEC_URL) return { ...resolved, url: COLLECTOR_URL };
   if (context.parentURL === undefined) return resolved;
@@ -37,10 +33,16 @@ export const resolve: ResolveHook = async (specifier, context, next) => {
   return reloaded !== null && dependsOn(url, reloaded) ? { ...resolved, url: url + search } : resolved;
 };
 
-export const load: LoadHook = (url, context, next) => {
+const load: LoadHookSync = (url, context, next) => {
   const reloaded = new URL(url).searchParams.get('reload');
   // A test file that does not depend on the reloaded module cannot detect its mutants, so its tests are left out.
   const source =
     reloaded === null || dependsOn(withoutQuery(url), reloaded) ? modules[withoutQuery(url)] : '';
   return source === undefined ? next(url, context) : { format: 'module', source, shortCircuit: true };
 };
+
+/** Call once, before any test file is imported. */
+export function serveModules(instrumented: Modules): void {
+  modules = instrumented;
+  registerHooks({ resolve, load });
+}

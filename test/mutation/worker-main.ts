@@ -1,10 +1,10 @@
 /** A process that keeps test files loaded, and runs their tests with one mutant switched on. worker.ts controls it. */
-import { register } from 'node:module';
 import { HOUR_MS } from '#cluster/base/durations.js';
 import { failureText } from '#test/support/failure-text.js';
 import { runCase, SpecCase } from '#test/support/spec-case.js';
 import { collected, type CollectedTest } from './collect-tests.js';
 import type { Modules } from './instrument.js';
+import { serveModules } from './module-hooks.js';
 import type { Trial, TrialResult } from './worker.js';
 
 /** Execution counts by mutant ID. */
@@ -57,7 +57,7 @@ async function runTrial(trial: Trial): Promise<TrialResult> {
 process.on('uncaughtException', (error) => running?.interrupt(error));
 process.on('disconnect', () => process.exit());
 process.on('message', (message: Trial | { readonly modules: Modules }) => {
-  if ('modules' in message) register('./module-hooks.js', import.meta.url, { data: message.modules });
+  if ('modules' in message) serveModules(message.modules);
   else
     void runTrial(message)
       .catch((error: unknown): TrialResult => ({ status: 'failed', indexes: [], text: failureText(error) }))

@@ -86,7 +86,7 @@ export async function openSlowLine(
     const far = connect(redisPort, '127.0.0.1');
     const link: (typeof links)[number] = { near, far, held: undefined };
     links.push(link);
-    near.on('data', (bytes) => (link.held === undefined ? far.write(bytes) : link.held.push(bytes)));
+    near.on('data', (bytes: Buffer) => (link.held === undefined ? far.write(bytes) : link.held.push(bytes)));
     far.on('data', (bytes) => near.write(bytes));
     for (const end of [near, far]) end.on('error', () => {});
   });

@@ -8,7 +8,7 @@
  */
 import type { Clock } from '#cluster/base/clock.js';
 import { every } from '#cluster/base/every.js';
-import { lookupBy } from '#cluster/base/group-by.js';
+import { lookupBy } from '#cluster/base/lookup-by.js';
 import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
 import type { Log } from '#cluster/base/log.js';
 import {

@@ -16,7 +16,7 @@ export async function openPanelKeys(path: string): Promise<PanelKeys> {
   const privateKey = pem === undefined ? generateKeyPairSync('ed25519').privateKey : createPrivateKey(pem);
   if (pem === undefined)
     await writeFile(path, privateKey.export({ type: 'pkcs8', format: 'pem' }), { mode: 0o600 });
-  const publicKey = createPublicKey(privateKey).export({ type: 'spki', format: 'pem' }).toString();
+  const publicKey = createPublicKey(privateKey).export({ type: 'spki', format: 'pem' });
   return { privateKey, publicKey };
 }
 

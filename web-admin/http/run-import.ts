@@ -6,7 +6,6 @@ import { createHash } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
 import Type, { type Static, type TObject, type TSchema } from 'typebox';
 import { frozen, strict, text } from '#appliance/business/base/schemas.js';
-import { groupBy } from '#cluster/base/group-by.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint, splitHint } from '#cluster/base/text-table.js';
 import { importHints } from '#cluster/tabular/hints.js';
@@ -139,7 +138,7 @@ interface Problem {
 /** A column that the file lacks, and that every row needs, is one problem. Otherwise it would bury the others. */
 function mergeMissingColumns(problems: readonly Problem[], { columns }: Layout, rowCount: number): Problem[] {
   return [
-    ...groupBy(problems, ({ field, fix }) =>
+    ...Map.groupBy(problems, ({ field, fix }) =>
       field === '' || columns.includes(field) ? '' : `${field} ${fix}`,
     ),
   ].flatMap(([key, same]) =>

@@ -1,6 +1,6 @@
 /** Builds the site snapshot from the snapshots that the nodes report. Pure. */
 import { handlersOf } from '#appliance/business/base/model/directory-lookups.js';
-import { lookupBy } from '#cluster/base/group-by.js';
+import { lookupBy } from '#cluster/base/lookup-by.js';
 import type {
   ControlCall,
   ControlEntry,

@@ -38,7 +38,7 @@ export class SignedFile {
       if (!isMissing(error)) throw error;
     }
     const { privateKey } = generateKeyPairSync('ed25519');
-    await replaceFile(keyPath, privateKey.export({ type: 'pkcs8', format: 'pem' }).toString());
+    await replaceFile(keyPath, privateKey.export({ type: 'pkcs8', format: 'pem' }));
     return new SignedFile(path, privateKey);
   }
 

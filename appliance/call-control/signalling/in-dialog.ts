@@ -139,7 +139,7 @@ export class InDialogRequests {
         if (key !== undefined) this.#legs.emit({ kind: 'key', legId, key, durationMs });
       }, legId),
     );
-    // A BYE read together with the message that created the dialog was emitted before the listeners were attached.
+    // A BYE read together with the message that created the dialog may have been emitted before the listeners were attached.
     if (!dialog.connected) this.#legs.ended(legId, { cause: 'hung up immediately', by: 'party' });
   }
 
@@ -328,6 +328,8 @@ export class InDialogRequests {
   }
 
   #endLost(legId: string, dialog: SrfDialog): void {
+    // A BYE has crossed our request. drachtio-srf reports it only in the next turn of the event loop (5.0.32).
+    if (!dialog.connected) return;
     this.destroy(dialog);
     this.#legs.ended(legId, {
       cause: 'the remote party no longer has the dialog',

@@ -1,5 +1,5 @@
 /** Verifies a person's signature over a statement, made with a browser key or a passkey. Pure. */
-import { createHash, createPublicKey, verify, type JsonWebKey, type KeyObject } from 'node:crypto';
+import { createHash, createPublicKey, verify, type KeyObject, type webcrypto } from 'node:crypto';
 import { canonicalize } from 'json-canonicalize';
 import type { Approval, ApproverCredential } from '#cluster/contracts/key-vault.js';
 
@@ -42,7 +42,7 @@ function parseCoseMap(bytes: Buffer): ReadonlyMap<unknown, number | string> {
   return new Map(Array.from({ length: argument }, () => [readValue(), readValue()]));
 }
 
-function parseCoseKey(bytes: Buffer): JsonWebKey {
+function parseCoseKey(bytes: Buffer): webcrypto.JsonWebKey {
   const map = parseCoseMap(bytes);
   const field = (label: number): string => String(map.get(label));
   const algorithm = map.get(COSE.algorithm);

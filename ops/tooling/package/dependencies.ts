@@ -8,6 +8,8 @@ export const DEBIAN_DEPENDENCIES: readonly string[] = [
   'iproute2',
   'iputils-arping',
   'keepalived',
+  // Node links to it.
+  'libatomic1',
   'libopus0',
   'libstdc++6',
   'netbase',

@@ -9,7 +9,7 @@ import { hashFile } from '#cluster/base/sha256.js';
 import { packageErrors } from './errors.js';
 import type { PinnedArchive } from './runtimes.js';
 
-export const NODE_VERSION = 'v24.17.0';
+export const NODE_VERSION = 'v26.15.1';
 /** The last release of rqlite 8. */
 export const RQLITE_VERSION = 'v8.43.4';
 

@@ -1,6 +1,6 @@
 /** Adds Node and rqlited to a release, and decides whether they make it lab-only. */
 import { existsSync } from 'node:fs';
-import { copyFile, cp, mkdir, readdir } from 'node:fs/promises';
+import { copyFile, cp, mkdir, readdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { Clock } from '#cluster/base/clock.js';
 import { runCommand } from '#cluster/base/run-command.js';
@@ -101,9 +101,12 @@ export async function addNode(archive: PinnedArchive | undefined, options: Runti
   const licence = [`${prefix}/LICENSE`, `${prefix}/share/doc/nodejs/LICENSE`].find((path) =>
     existsSync(path),
   );
-  if (licence === undefined)
-    throw packageErrors.PACKAGE_BAD_INPUT({ option: '--node', problem: `${prefix} has no LICENSE file` });
-  await copyFile(licence, `${options.release}/licences/node.txt`);
+  const notice = `${options.release}/licences/node.txt`;
+  if (licence !== undefined) await copyFile(licence, notice);
+  // An installation in /usr/local often lacks the file. A package with this machine's Node is lab-only anyway.
+  else if (archive === undefined)
+    await writeFile(notice, `See https://github.com/nodejs/node/blob/${process.version}/LICENSE\n`);
+  else throw packageErrors.PACKAGE_BAD_INPUT({ option: '--node', problem: `${prefix} has no LICENSE file` });
   return install(source, '--version', archive !== undefined, options);
 }
 

@@ -106,7 +106,7 @@ export async function transpile(folder) {
   for (const source of changed) {
     const { code, map, errors } = transformSync(source, fs.readFileSync(join(folder, source), 'utf8'), {
       tsconfig: false,
-      target: 'es2023',
+      target: 'node26',
       typescript: { onlyRemoveTypeImports: true },
       sourcemap: true,
     });

@@ -2,11 +2,8 @@
 import * as fs from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 
-/** Minimum minor version for each major Node version, from `engines` in package.json, which follows the bundler. */
-const NODE_MINORS = new Map([
-  [20, 19],
-  [22, 12],
-]);
+/** As in `engines` of package.json. */
+const OLDEST_NODE = 26;
 const MEGABYTE = 1_000_000;
 /**
  * Debian packages, npm packages and the build take 1.1 GB on a minimal Debian 12, and apt keeps its downloads until
@@ -31,7 +28,7 @@ const NAMESPACE_PROBE = [
  * @typedef {object} HostFacts
  * @property {string} platform
  * @property {boolean} hasApt
- * @property {string} nodeVersion such as 20.19.0
+ * @property {string} nodeVersion such as 26.15.1
  * @property {string} arch
  */
 
@@ -43,9 +40,8 @@ export function findHostProblem(facts) {
   if (facts.platform !== 'linux' || !facts.hasApt) {
     return 'Wardline requires Debian 12 or 13, and this system has no apt-get: use a Debian machine.';
   }
-  const [major = 0, minor = 0] = facts.nodeVersion.split('.').map(Number);
-  if (major <= 22 && minor < (NODE_MINORS.get(major) ?? Infinity)) {
-    return `Wardline needs Node 22.12 or later (or 20.x from 20.19), and this is Node ${facts.nodeVersion}: install a supported version and start again.`;
+  if (Number.parseInt(facts.nodeVersion, 10) < OLDEST_NODE) {
+    return `Wardline needs Node ${String(OLDEST_NODE)} or later, and this is Node ${facts.nodeVersion}: install a supported version and start again.`;
   }
   if (facts.arch !== 'x64') {
     return `Wardline requires an x86-64 processor, and this one is ${facts.arch}: use an x86-64 machine.`;

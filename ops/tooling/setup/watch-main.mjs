@@ -26,7 +26,7 @@ let child;
 /** @type {NodeJS.Timeout | undefined} */
 let timer;
 
-/** Watches each folder on its own, because Node 20's recursive watcher loses a file that an editor has replaced. */
+/** Watches each folder on its own, because the recursive watcher lost a file that an editor had replaced (measured on Node 20). */
 function watchFolders() {
   const earlier = watchers;
   watchers = [...new Set(listProjectFiles(FOLDER).map(dirname))].map((folder) =>

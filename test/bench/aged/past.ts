@@ -12,7 +12,6 @@ import { planKeepCa } from '#cluster/archive/register.js';
 import { FILE_TASKS } from '#cluster/archive/sqlite-files.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
-import { groupBy } from '#cluster/base/group-by.js';
 import { firstIdAt } from '#cluster/base/ids.js';
 import type { AuditEntry } from '#cluster/contracts/audit.js';
 import type { Credentials } from '#cluster/pki/credentials.js';
@@ -162,7 +161,7 @@ export class Past {
 
   async #runInThreads(days: readonly number[], archive?: string): Promise<readonly Statement[]> {
     const threads = Math.ceil(this.#template.calls.length / CALLS_PER_THREAD);
-    const shares = [...groupBy(days, (daysAgo) => (daysAgo % CALLER_CYCLE_DAYS) % threads).values()];
+    const shares = [...Map.groupBy(days, (daysAgo) => (daysAgo % CALLER_CYCLE_DAYS) % threads).values()];
     const answers = shares.map(async (daysAgo) => {
       const workerData: DayTask = { template: this.#template, daysAgo, archive };
       const worker = new Worker(new URL('./day-worker-main.js', import.meta.url), { workerData });

@@ -29,7 +29,7 @@ export async function measurePolicyDecision({ add }: BenchContext): Promise<void
       agreement_id: id,
       partner_id: id,
       certificate: credentials.cert,
-      signing_key: publicKey.export({ type: 'spki', format: 'pem' }).toString(),
+      signing_key: publicKey.export({ type: 'spki', format: 'pem' }),
       removed_wall_ms: null,
       revoked_wall_ms: null,
     } as TableRow<'sharing_agreements'> & TableRow<'sharing_partners'>;

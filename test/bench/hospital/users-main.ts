@@ -152,6 +152,7 @@ for (const [index, { agentId, token }] of agents.entries()) {
 }
 const chats = await Promise.all(Array.from({ length: CHATS }, (_, index) => openChat(index)));
 process.send?.(assignmentsMs);
+// oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- the process is an EventEmitter
 const [measuredMs] = (await once(process, 'message')) as [number];
 for (const [index, takeTurn] of chats.entries())
   clock.schedule((index / CHATS) * CHAT_TURN_MS, () => void setInterval(takeTurn, CHAT_TURN_MS));

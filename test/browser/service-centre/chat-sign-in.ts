@@ -21,7 +21,7 @@ export async function signInToChat(site: Site, t: TestContext): Promise<void> {
   await admin.fill({
     应用名称: issuer.key.name,
     '#issuer': issuer.key.issuer,
-    '公钥（PEM）': issuer.pair.privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
+    '公钥（PEM）': issuer.pair.privateKey.export({ type: 'pkcs8', format: 'pem' }),
   });
   await admin.click('保存');
   await admin.page.locator('.ant-form-item-explain-error').getByText('这是私钥').waitFor();

@@ -52,7 +52,7 @@ spec('selected tests', { deadlineMs: 90_000 }, (it, before) => {
 
   it('run again in watch mode whenever an editor replaces a file that they import', async (t) => {
     const run = start(t, '--watch');
-    const source = `${folder}/ops/tooling/setup/share-shapes.mjs`;
+    const source = `${folder}/ops/tooling/setup/npm-parent.mjs`;
     const original = readFileSync(source, 'utf8');
     const outputOfRound = (round: number): Promise<string> =>
       waitFor(
@@ -66,7 +66,7 @@ spec('selected tests', { deadlineMs: 90_000 }, (it, before) => {
     };
 
     await outputOfRound(0);
-    save('export const shareShapes = () => "";');
+    save('export {};');
     assert.match(await outputOfRound(1), /build: 1 transpiled[^]*FAIL/);
     save(original);
     assert.match(await outputOfRound(2), /^[1-9]\d* passed, 0 failed/m);

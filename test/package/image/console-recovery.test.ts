@@ -256,7 +256,7 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
 
     await maintain('Save the CA certificate', INSERT);
     assert.match(await maintain('Release keys', ...FILE), 'no Ed25519 public key');
-    const key = generateKeyPairSync('ed25519').publicKey.export({ format: 'pem', type: 'spki' }).toString();
+    const key = generateKeyPairSync('ed25519').publicKey.export({ format: 'pem', type: 'spki' });
     await a.run('rm ~root/wardline-ca-*.pem && cat >~root/vendor.pem', key);
     await maintain('Release keys', ...FILE, NAME);
     assert.is(await a.run('cat /etc/wardline/release-keys.pem'), key);

@@ -31,7 +31,7 @@ export class CmppCentre {
     const server = createServer((socket) => {
       let unread = Buffer.alloc(0);
       socket.unref().on('error', () => undefined);
-      socket.on('data', (chunk) => {
+      socket.on('data', (chunk: Buffer) => {
         unread = Buffer.concat([unread, chunk]);
         while (unread.length >= 12 && unread.length >= unread.readUInt32BE()) {
           this.#socket = socket;

@@ -1,5 +1,5 @@
 /** Makes sign-in tokens, also faulty ones, without the library that checks them. */
-import { constants, generateKeyPairSync, randomUUID, sign, type KeyPairKeyObjectResult } from 'node:crypto';
+import { constants, generateKeyPairSync, randomUUID, sign, type KeyObject } from 'node:crypto';
 
 export const AUDIENCE = 'https://chat.hospital.example';
 
@@ -7,7 +7,7 @@ export const encodePart = (value: unknown): string =>
   Buffer.from(JSON.stringify(value)).toString('base64url');
 
 export class TokenIssuer {
-  readonly pair: KeyPairKeyObjectResult;
+  readonly pair: { readonly publicKey: KeyObject; readonly privateKey: KeyObject };
   /** What an operator enters in the panel. */
   readonly key: Readonly<Record<'name' | 'issuer' | 'publicKey', string>>;
   readonly #wallMs: () => number;
@@ -15,7 +15,7 @@ export class TokenIssuer {
   constructor(wallMs = Date.now, pair = generateKeyPairSync('ec', { namedCurve: 'P-256' })) {
     this.pair = pair;
     this.#wallMs = wallMs;
-    const publicKey = pair.publicKey.export({ type: 'spki', format: 'pem' }).toString();
+    const publicKey = pair.publicKey.export({ type: 'spki', format: 'pem' });
     this.key = { name: '医院公众号', issuer: 'hospital-wechat', publicKey };
   }
 

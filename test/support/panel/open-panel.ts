@@ -244,7 +244,7 @@ function makeIdentity(
   const rng = seededRng(`panel ${nodeId}`);
   const { privateKey, publicKey } = generateKeyPairSync('ed25519');
   const publicKeys = new PublicKeys();
-  const tokenKey = publicKey.export({ type: 'spki', format: 'pem' }).toString();
+  const tokenKey = publicKey.export({ type: 'spki', format: 'pem' });
   store.nodes.set(nodeId, { nodeId, tokenKey, certificate: '' });
   const file = { read: async () => undefined, write: async () => undefined };
   const cache = new IdentityCache({ store: setup.accounts?.store ?? store, file, clock, log });

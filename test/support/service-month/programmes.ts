@@ -3,7 +3,6 @@
  * The machines have no speech pack, so patients answer the automatic call with keys.
  */
 import { addDays } from '#cluster/base/calendar.js';
-import { groupBy } from '#cluster/base/group-by.js';
 import { sum } from '#cluster/base/lists.js';
 import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { ANSWERS, SLOW } from '../containers/operator.js';
@@ -158,13 +157,13 @@ async function countCalls(operator: StaffMember, node: string): Promise<number> 
 
 /** Returns the rows that the export must have for the first question: rank, name, answers and average. */
 function rankBy({ history }: Centre, group: 'ward' | 'doctor'): readonly (readonly unknown[])[] {
-  const groups = [...groupBy([...history.ratings], ([patient]) => history.stays.get(patient)![group])].map(
-    ([name, own]) => ({
-      name,
-      count: own.length,
-      average: sum(own.map(([, rating]) => rating)) / own.length,
-    }),
-  );
+  const groups = [
+    ...Map.groupBy([...history.ratings], ([patient]) => history.stays.get(patient)![group]),
+  ].map(([name, own]) => ({
+    name,
+    count: own.length,
+    average: sum(own.map(([, rating]) => rating)) / own.length,
+  }));
   return groups
     .toSorted((a, b) => b.average - a.average)
     .map(({ name, count, average }, at) => [at + 1, name, count, average.toFixed(2)]);

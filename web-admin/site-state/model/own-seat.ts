@@ -1,7 +1,7 @@
 /** Links panel accounts to agents and seats. Pure. */
 import type { Directory } from '#appliance/business/base/directory.js';
 import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
-import { lookupBy } from '#cluster/base/group-by.js';
+import { lookupBy } from '#cluster/base/lookup-by.js';
 import type { SiteSnapshot, SnapshotCall, SnapshotSeat } from '../site-snapshot.js';
 
 export const seatsOfAgent = lookupBy<SnapshotSeat, string | null | undefined>(({ agentId }) => [agentId]);

@@ -1,5 +1,5 @@
 /** Selects what an agent's workspace needs of the site snapshot. Pure. */
-import { lookupBy } from '#cluster/base/group-by.js';
+import { lookupBy } from '#cluster/base/lookup-by.js';
 import type { SiteSnapshot, SnapshotCall, SnapshotSeat } from '../site-snapshot.js';
 import { callsAtSeat, seatsOfAgent } from './own-seat.js';
 

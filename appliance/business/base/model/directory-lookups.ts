@@ -1,5 +1,5 @@
 /** Looks up agents, departments and numbers in the site directory. Pure. */
-import { lookupBy } from '#cluster/base/group-by.js';
+import { lookupBy } from '#cluster/base/lookup-by.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { commonDigits, normaliseNumber, type NumberPlan } from '#cluster/base/telephone-number.js';

@@ -4,7 +4,6 @@
  */
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
-import { groupBy } from '#cluster/base/group-by.js';
 import { isOutage } from '#cluster/jobs/attempts.js';
 import { planOpenEmergency } from '#cluster/store/emergency-rows.js';
 import { mainDepartmentOf } from '#firmware-config/derive/dispatch-settings.js';
@@ -119,7 +118,7 @@ export class SmsConversations {
     const rows = await store.read([UNMARKED, nowOf(clock) - DAY_MS]);
     if (rows.length === 0) return false;
     const queue = await this.#parts.getQueueContext();
-    const senders = [...groupBy(rows, (row) => row.number_hash).values()];
+    const senders = [...Map.groupBy(rows, (row) => row.number_hash).values()];
     // A long text is slow to read, and a suspect may hang the process again. Each sender's messages keep their order.
     const goesLast = (row: UnmarkedRow): boolean =>
       row.sealed.length > LONG_ROW_LENGTH || attempts.isSuspect(keyOf(row));

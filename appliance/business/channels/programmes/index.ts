@@ -1,7 +1,6 @@
 /** The results of programmes (docs/developer/programmes.md). A questionnaire belongs to the day on which it has opened. */
 import { addDays, isDay, listDays, periodOf } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
-import { groupBy } from '#cluster/base/group-by.js';
 import { sum } from '#cluster/base/lists.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { kindOf } from '#cluster/rules/questionnaires/model/questionnaire.js';
@@ -76,16 +75,16 @@ async function readQuestion(
   const rows =
     source.closedUntil === null
       ? found
-      : [...groupBy(found, (row) => row.point).values()].flatMap(withholdFew);
+      : [...Map.groupBy(found, (row) => row.point).values()].flatMap(withholdFew);
   const kind = kindOf(question);
   const figures = figuresOf(kind, rows);
-  const counts = [...groupBy(figures.average === null ? [] : rows, ({ value }) => value)].map(
+  const counts = [...Map.groupBy(figures.average === null ? [] : rows, ({ value }) => value)].map(
     ([value, own]) => ({
       value,
       count: sum(own.map(({ answers }) => answers)),
     }),
   );
-  const points = groupBy(rows, (row) => Math.min(row.point, periods.length - 1));
+  const points = Map.groupBy(rows, (row) => Math.min(row.point, periods.length - 1));
   return {
     key,
     question,
@@ -111,7 +110,7 @@ async function readRankings(
     period.to,
     key,
   ])) as unknown as readonly (Cell & { readonly month: number })[];
-  const months = [...groupBy(rows, ({ month }) => month).values()].map((cells) => ({
+  const months = [...Map.groupBy(rows, ({ month }) => month).values()].map((cells) => ({
     cells,
     isShown: isAnonymous ? decideShown(source.rated, cells) : () => true,
   }));

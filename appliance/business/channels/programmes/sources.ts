@@ -1,6 +1,5 @@
 /** Presents the answers of a plan, and those of a survey after a call or chat, in one shape. */
 import { addDays, dayOf } from '#cluster/base/calendar.js';
-import { groupBy } from '#cluster/base/group-by.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { kindOf } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { Question } from '#cluster/schema/questionnaire.js';
@@ -61,7 +60,7 @@ async function listPlanRemarks(
     to,
     REMARKS_READ,
   );
-  const months = groupBy(contacts, ({ opensWallMs }) => monthOf(dayOf(opensWallMs, context.timeZone)));
+  const months = Map.groupBy(contacts, ({ opensWallMs }) => monthOf(dayOf(opensWallMs, context.timeZone)));
   const texts = [...months.values()]
     .flatMap((month) => (month.length < ANSWERS_MIN ? [] : month))
     .flatMap(({ plan, answers }) =>

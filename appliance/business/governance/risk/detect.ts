@@ -3,7 +3,6 @@
  * history all use `detect`, with different periods.
  */
 import { MINUTE_MS } from '#cluster/base/durations.js';
-import { groupBy } from '#cluster/base/group-by.js';
 import { normaliseNumber, type NumberPlan } from '#cluster/base/telephone-number.js';
 import type { Store } from '#cluster/store/store.js';
 import { DETECTORS, type Detector, type RiskRule } from '#cluster/schema/risk.js';
@@ -148,7 +147,7 @@ async function findCallerHits(
   observations: readonly Observation[],
   period: Period,
 ): Promise<readonly Hit[]> {
-  const byNumber = groupBy(observations, ({ number }) =>
+  const byNumber = Map.groupBy(observations, ({ number }) =>
     normaliseNumber(decryptForDisplay(dataKey, 'calls.caller', number ?? ''), numberPlan),
   );
   const callers = [...byNumber].flatMap(([number, own]) =>

@@ -100,7 +100,7 @@ export async function parsePartner(
     partnerId,
     name: input.name.trim(),
     certificate: certificate.toString(),
-    signingKey: signingKey.export({ type: 'spki', format: 'pem' }).toString(),
+    signingKey: signingKey.export({ type: 'spki', format: 'pem' }),
     openPgpKey,
     openPgpFingerprint: await parseOpenPgpKey(openPgpKey, nowWallMs),
     isRemoved: false,

@@ -1,6 +1,5 @@
 /** Validates and evaluates the Cedar policies of data-sharing agreements. */
 import type * as Cedar from '@cedar-policy/cedar-wasm/nodejs';
-import { loadCedar } from '#cluster/base/load-cedar.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { ConsentMethod, Policies, SharingAction } from './model/terms.js';
 
@@ -103,6 +102,6 @@ let loading: Promise<SharingPolicy> | undefined;
 
 /** Loads Cedar on first use, because compiling its WebAssembly would slow down the panel's start. */
 export function loadSharingPolicy(): Promise<SharingPolicy> {
-  loading ??= loadCedar().then((cedar) => new SharingPolicy(cedar));
+  loading ??= import('@cedar-policy/cedar-wasm/nodejs').then((cedar) => new SharingPolicy(cedar));
   return loading;
 }

@@ -3,7 +3,6 @@
  * (docs/adr/0176), so it is decrypted in small pages, between which the panel serves other requests.
  */
 import { isOperatingError } from '#cluster/base/errors.js';
-import { groupBy } from '#cluster/base/group-by.js';
 import { plainText } from '#cluster/base/written-text.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
@@ -47,7 +46,7 @@ async function* scan({ store }: DataContext, condition: Statement, start = START
     const last = rows.at(-1);
     if (last === undefined) return;
     const events = await store.readLatest([NOTES, JSON.stringify(rows.map((row) => row.ticket_id))]);
-    const notes = groupBy(events, (event) => event.ticket_id);
+    const notes = Map.groupBy(events, (event) => event.ticket_id);
     next = { wallMs: last.created_wall_ms, ticketId: last.ticket_id };
     yield {
       next,

@@ -1,6 +1,5 @@
 /** The missed calls. They are a query over the CDRs, so a later conversation with the caller clears an entry by itself. */
 import { nowOf } from '#cluster/base/clock.js';
-import { groupBy } from '#cluster/base/group-by.js';
 import { PARTY, decryptParty } from '#cluster/store/cdr/call-numbers.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { ServiceContext } from '../../base/context.js';
@@ -91,7 +90,10 @@ export async function listMissedCalls(
   const rows = await store.readLatest([CALLS, nowOf(clock) - LISTED_MS, scopeParameterOf(actor)]);
   const calls = rows.map((row) => ({ ...row, caller: decryptParty(dataKey, row.direction, row.party) }));
   // The hash keeps apart the numbers that cannot be decrypted.
-  const byNumber = groupBy(calls, ({ hash, caller }) => `${hash} ${identityOfNumber(directory(), caller)}`);
+  const byNumber = Map.groupBy(
+    calls,
+    ({ hash, caller }) => `${hash} ${identityOfNumber(directory(), caller)}`,
+  );
   const entries = [...byNumber.values()].flatMap(entriesOf).sort((a, b) => b.wallMs - a.wallMs);
   // Emergencies come first. They are limited separately, so that a flood of them does not hide the other callers.
   return [true, false].flatMap((isEmergency) =>

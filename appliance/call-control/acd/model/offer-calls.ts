@@ -1,5 +1,5 @@
 /** Offers seats to waiting calls in queue order. */
-import { lookupBy } from '#cluster/base/group-by.js';
+import { lookupBy } from '#cluster/base/lookup-by.js';
 import { isLiveEmergencyWaiting, offerCappedCallbacks } from './capped-callbacks.js';
 import { chooseAllSeats, chooseEmergencySeat, chooseSeats, listOrdinarySeats } from './choose-seats.js';
 import type { DispatchDraft } from './dispatch-draft.js';

@@ -366,12 +366,7 @@ class BoxStart {
    * Adds what a visitor needs at once: the assistant's data, and a week for the reports. Never rejects: `#startDemo` adds what is missing.
    */
   #addHistory(): Promise<string> {
-    // Node 20 collects an AbortSignal.timeout that only AbortSignal.any refers to, and it then never fires.
-    const late = new AbortController();
-    this.#options.clock.schedule(HISTORY_TIMEOUT_MS, () => {
-      late.abort();
-    });
-    const signal = AbortSignal.any([this.#stopDemo.signal, late.signal]);
+    const signal = AbortSignal.any([this.#stopDemo.signal, AbortSignal.timeout(HISTORY_TIMEOUT_MS)]);
     return seedDemo(
       this.#box,
       ['specialties', 'articles', 'surveys', 'today', 'lastWeek'],

@@ -119,7 +119,7 @@ export async function addDemoSharing(context: DemoContext): Promise<void> {
   const input = {
     name: inLanguage('示例社区卫生服务中心 Demo health centre', context.language),
     certificate: PARTNER.certificate,
-    signingKey: createPublicKey(PARTNER.key).export({ type: 'spki', format: 'pem' }).toString(),
+    signingKey: createPublicKey(PARTNER.key).export({ type: 'spki', format: 'pem' }),
     openPgpKey: OPENPGP_KEY,
   };
   await savePartner(context, await parsePartner('demo', input, context.clock.wallMs()));

@@ -98,8 +98,7 @@ export class Machine {
   async powerOn(firstServices: readonly string[] = []): Promise<void> {
     const { namespace, supervisorProgram, nodeProgram, stateFolder, dataFolder } = this.#options;
     await writeFile(this.#layout.configs, JSON.stringify(this.#options.configs));
-    // supervisor.ts explains the option.
-    const supervisor = [nodeProgram, '--use-openssl-ca', supervisorProgram, stateFolder, ...firstServices];
+    const supervisor = [nodeProgram, supervisorProgram, stateFolder, ...firstServices];
     const boot = ['sh', '-c', BOOT_SCRIPT, 'init', dataFolder ?? this.#layout.disk, ...supervisor];
     const isolate = [
       'unshare',

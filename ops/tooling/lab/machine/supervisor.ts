@@ -29,11 +29,6 @@ import {
 const READY_DEADLINE_MS = 60_000;
 const LOG_TAIL_LINES = 3;
 const PATH = '/usr/sbin:/usr/bin:/sbin:/bin';
-/**
- * Node 20 parses all its built-in public CAs for the first TLS context, even for one that trusts only the site's CA. That
- * takes 0.13 s in each of some 30 processes. The host's CAs are read only when they are needed.
- */
-const NODE_OPTIONS = '--use-openssl-ca';
 const PRIVATE_NETWORK = ['unshare', '--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh'];
 
 export interface ServiceReport {
@@ -211,7 +206,7 @@ class SupervisedService {
       stdio: ['ignore', log.fd, log.fd],
       detached: true,
       cwd: '/',
-      env: { PATH, NODE_OPTIONS, ...environment, ...watchdog, NOTIFY_SOCKET: notifySocket },
+      env: { PATH, ...environment, ...watchdog, NOTIFY_SOCKET: notifySocket },
     });
     this.#child = child;
     child.on('error', (error) => {

@@ -43,7 +43,7 @@ const SUITABLE_HOST: HostFacts = {
   programs: PROGRAMS,
   unreadablePrograms: new Set(),
   namedFiles: [],
-  nodeVersion: 'v20.19.0',
+  nodeVersion: 'v26.0.0',
   isClockSynchronised: true,
   dataFolder: { fileSystem: 'other', freeBytes: 100 * GIB },
   runFolder: { fileSystem: 'tmpfs', freeBytes: GIB },
@@ -116,13 +116,12 @@ const FINDINGS: readonly Finding[] = [
   {
     title: 'reports the Node.js of Debian 12 as too old',
     facts: { nodeVersion: 'v18.20.4' },
-    expected:
-      /^node\.paths\.node: \/usr\/bin\/node is Node v18\.20\.4\. Install Node 22\.12 or later \(or 20\.x from 20\.19/,
+    expected: /^node\.paths\.node: \/usr\/bin\/node is Node v18\.20\.4\. Install Node 26 or later/,
   },
   {
-    title: 'reports a Node.js 22 that is too old for the bundler',
-    facts: { nodeVersion: 'v22.11.0' },
-    expected: /^node\.paths\.node: \/usr\/bin\/node is Node v22\.11\.0\. /,
+    title: 'reports the last version that is too old',
+    facts: { nodeVersion: 'v25.9.0' },
+    expected: /^node\.paths\.node: \/usr\/bin\/node is Node v25\.9\.0\. /,
   },
   {
     title: 'reports an unsynchronised clock',

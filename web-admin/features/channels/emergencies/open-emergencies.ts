@@ -12,7 +12,6 @@ import {
 } from '#appliance/business/channels/emergencies/index.js';
 import type { EmergencyGroup, OpenEmergency } from '#appliance/business/channels/emergencies/schemas.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
-import { groupBy } from '#cluster/base/group-by.js';
 import { sum } from '#cluster/base/lists.js';
 import type { EmergencyReport } from '#cluster/schema/emergencies.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
@@ -181,7 +180,7 @@ export class OpenEmergencies {
           : state !== 'talking',
       )
       .map(({ department, count, createdWallMs }) => ({ department, count, oldestWallMs: createdWallMs }));
-    return [...groupBy([...entries, ...this.#stored.groups], ({ department }) => department)].map(
+    return [...Map.groupBy([...entries, ...this.#stored.groups], ({ department }) => department)].map(
       ([departmentId, own]) => ({
         departmentId,
         count: sum(own.map(({ count }) => count)),

@@ -1,6 +1,5 @@
 /** The Cedar policies that decide who may request, approve, play and export recordings. */
 import type * as Cedar from '@cedar-policy/cedar-wasm/nodejs';
-import { loadCedar } from '#cluster/base/load-cedar.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { AccessRequest } from './model/access-request.js';
 
@@ -146,6 +145,6 @@ let loading: Promise<Decide> | undefined;
 
 /** Loads Cedar on first use, because compiling its WebAssembly would slow down the panel's start. */
 export function loadPolicy(): Promise<Decide> {
-  loading ??= loadCedar().then(compile);
+  loading ??= import('@cedar-policy/cedar-wasm/nodejs').then(compile);
   return loading;
 }

@@ -70,7 +70,7 @@ export function parseKey({ name, issuer, publicKey }: Omit<TrustedKey, 'fingerpr
     fingerprint: createHash('sha256').update(der).digest('hex'),
     name: name.trim(),
     issuer,
-    publicKey: key.export({ type: 'spki', format: 'pem' }).toString(),
+    publicKey: key.export({ type: 'spki', format: 'pem' }),
   };
 }
 

@@ -1,5 +1,4 @@
 /** Turns sums of answers into figures and rankings, and withholds those that could show one patient's answer. Pure. */
-import { groupBy } from '#cluster/base/group-by.js';
 import { sum } from '#cluster/base/lists.js';
 import type { QuestionKind } from '#cluster/schema/questionnaire-codes.js';
 import type { Ranking } from '../schemas.js';
@@ -45,7 +44,7 @@ export function decideShown(
   month: readonly Cell[],
 ): (by: Rated, cell: Cell) => boolean {
   const split = (cells: readonly Cell[], by: Rated) => [
-    ...groupBy(cells, (cell) => `${by} ${idOf(cell[by])}`),
+    ...Map.groupBy(cells, (cell) => `${by} ${idOf(cell[by])}`),
   ];
   const shown = new Map(
     rated.flatMap((by) => split(month, by)).filter(([, cells]) => countOf(cells) >= ANSWERS_MIN),
@@ -85,7 +84,7 @@ export function rank(
   rows: readonly (Sums & { readonly party: string | null })[],
 ): Ranking['rows'] {
   const sign = kind === 'rating' || kind === 'yesNo' ? -1 : 1;
-  const groups = [...groupBy(rows, ({ party }) => idOf(party))].map(([id, own]) => {
+  const groups = [...Map.groupBy(rows, ({ party }) => idOf(party))].map(([id, own]) => {
     const names = own.map(({ party }) => party?.slice(id.length + 1) ?? '');
     // A source that lacks the name gives the ID in its place.
     const name = names.find((one) => one !== '' && one !== id) ?? names.find(Boolean) ?? '';

@@ -6,7 +6,6 @@
 import { randomInt, randomUUID } from 'node:crypto';
 import { DONE, type Handlers } from '#cluster/base/contract.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import { groupBy } from '#cluster/base/group-by.js';
 import {
   FILE_CHANGE_KINDS,
   type FileChange,
@@ -280,7 +279,7 @@ export class LoadedFiles {
     changes: readonly FileChange[],
   ): readonly Statement[] {
     const { nodeId, clock } = this.#context;
-    return [...groupBy(changes, ({ kind }) => kind)].map(([changedDetail, own]) =>
+    return [...Map.groupBy(changes, ({ kind }) => kind)].map(([changedDetail, own]) =>
       auditStatement({
         entryId: randomUUID(),
         node: nodeId,

@@ -4,7 +4,6 @@
  * or a report in a way that the approver has not seen is refused. Pure.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { groupBy } from '#cluster/base/group-by.js';
 import type { FileChange, FileChangeKind } from '#cluster/contracts/his-bulk.js';
 import { IdentityError } from '../../connectors/his-adapter.js';
 import { areSameNumbers, type KeyOf } from '../patient-numbers.js';
@@ -102,7 +101,7 @@ export class RecordCheck {
     );
     if (known === undefined)
       return this.#noteRow(known, [{ kind: 'newPatient', isNew: true, ...owner, fields }]);
-    const byKind = groupBy(fields, ({ field }) => KINDS[field] ?? 'details');
+    const byKind = Map.groupBy(fields, ({ field }) => KINDS[field] ?? 'details');
     return this.#noteRow(
       known,
       [...byKind].map(([kind, own]) => ({ kind, isNew: false, ...owner, fields: own })),

@@ -2,7 +2,6 @@
  * How far each site's messages have been indexed. A process never returns to an earlier position than one that it has
  * seen, so a writer of the store cannot have a message applied again by bringing back an earlier cursor.
  */
-import { groupBy } from '#cluster/base/group-by.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { isProven, prove } from '#cluster/store/proofs.js';
 import type { Statement } from '#cluster/store/store-port.js';
@@ -38,7 +37,7 @@ export class QueueCursors {
 
   /** Plans the cursors that follow from indexing the messages at these positions. Call `advance` after the commit. */
   planAdvance(positions: readonly number[]): readonly Statement[] {
-    return [...groupBy(positions, locationOf)].map(([location, own]) => {
+    return [...Map.groupBy(positions, locationOf)].map(([location, own]) => {
       const position = Math.max(this.#positions[location], ...own);
       return [
         PUT,

@@ -1,6 +1,5 @@
 /** Merges the open work of all sources into tasks, and decides who may take which (docs/developer/tasks.md). Pure. */
 import { MINUTE_MS } from '#cluster/base/durations.js';
-import { groupBy } from '#cluster/base/group-by.js';
 
 /** How long a task stays reserved, and how long Next passes over one that was given back. */
 export const CLAIM_MS = 30 * MINUTE_MS;
@@ -117,7 +116,7 @@ export function mergeTasks<P extends Part>(
   );
   const groups: [P, ...P[]][] = [];
   const byCaller = new Map<string, P[]>();
-  for (const members of groupBy(sorted, ({ cause }) => cause).values()) {
+  for (const members of Map.groupBy(sorted, ({ cause }) => cause).values()) {
     const parts = [...members] as [P, ...P[]];
     const [{ nature, department }] = parts;
     const { number } = calledOf(parts);

@@ -14,7 +14,7 @@ spec('adoptDialogs', (it) => {
           socket.write(encodeFrame(writeOk({ messageId: 'm', requestId }, 'udp/127.0.0.1:5060')));
         else socket.destroy();
       });
-      socket.on('data', (chunk) => decoder.push(chunk));
+      socket.on('data', (chunk: Buffer) => decoder.push(chunk));
     });
     await new Promise<void>((resolve) => engine.listen(0, '127.0.0.1', resolve));
     const srf = newSrf('calls');

@@ -74,7 +74,7 @@ class FakeEngine {
       const decoder = new FrameDecoder((payload) => {
         socket.write(encodeFrame(this.#answer(payload.toString('utf8'))));
       });
-      socket.on('data', (chunk) => decoder.push(chunk));
+      socket.on('data', (chunk: Buffer) => decoder.push(chunk));
       socket.on('error', () => undefined);
     });
     this.#server = server;
@@ -86,6 +86,13 @@ class FakeEngine {
     for (const socket of this.#sockets) socket.destroy();
     this.#sockets.clear();
     this.#server?.close();
+  }
+
+  /** Delivers several messages in one segment. */
+  together(deliver: () => void): void {
+    for (const socket of this.#sockets) socket.cork();
+    deliver();
+    for (const socket of this.#sockets) socket.uncork();
   }
 
   /** Delivers a new or redelivered INVITE. */
@@ -269,6 +276,22 @@ spec('drachtio signalling', (it) => {
     await waitFor('the UPDATE is resent with credentials', () => events.length === 1);
     const cause = 'the remote party no longer has the dialog';
     assert.equal(events, [{ kind: 'ended', legId: 'c1-0', cause, by: 'network', isLost: true }]);
+  });
+
+  it('reports a hang-up, and no lost call, when the BYE is read together with the 481 to a probe', async (t) => {
+    const { engine, signalling, events, comes } = await open(t);
+    await comes('patient');
+    await signalling.answer('c1-0', 'sdp');
+    signalling.probeDialog('c1-0');
+    await waitFor('the UPDATE is sent', () => engine.sent.includes('UPDATE'));
+    engine.together(() => {
+      engine.comes('BYE', 2);
+      engine.reply('UPDATE');
+    });
+    await waitFor('the leg has ended', () => events.length === 1);
+    assert.equal(events, [
+      { kind: 'ended', legId: 'c1-0', cause: 'normal release', by: 'party', isLost: false },
+    ]);
   });
 
   it("counts any response to a ping as a sign of life, except the engine's own, and keeps the leg", async (t) => {

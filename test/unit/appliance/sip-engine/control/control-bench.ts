@@ -36,7 +36,7 @@ export class Client {
   constructor(socket: Socket) {
     this.socket = socket;
     const decoder = new FrameDecoder((payload) => this.payloads.push(payload.toString('utf8')));
-    socket.on('data', (chunk) => decoder.push(chunk));
+    socket.on('data', (chunk: Buffer) => decoder.push(chunk));
     socket.on('error', () => undefined);
     socket.on('close', () => {
       this.isClosed = true;

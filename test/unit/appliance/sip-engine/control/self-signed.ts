@@ -39,7 +39,7 @@ export function selfSigned(address = '127.0.0.1'): { readonly key: string; reado
   const signature = der(0x03, Buffer.of(0), sign('sha256', body, privateKey));
   const base64 = sequence(body, ECDSA_WITH_SHA256, signature).toString('base64');
   return {
-    key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
+    key: privateKey.export({ type: 'pkcs8', format: 'pem' }),
     cert: `-----BEGIN CERTIFICATE-----\n${base64.replaceAll(/.{64}/g, '$&\n')}\n-----END CERTIFICATE-----\n`,
   };
 }

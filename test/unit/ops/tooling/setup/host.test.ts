@@ -13,7 +13,7 @@ import {
 const GOOD = {
   platform: 'linux',
   hasApt: true,
-  nodeVersion: '20.19.0',
+  nodeVersion: '26.15.1',
   arch: 'x64',
 };
 
@@ -22,7 +22,7 @@ function problemWith(facts: Partial<typeof GOOD>): string {
 }
 
 spec('host check', (it) => {
-  it('accepts Debian with Node 20.19', () => {
+  it('accepts Debian with Node 26', () => {
     assert.is(problemWith({}), 'no problem');
   });
 
@@ -31,11 +31,11 @@ spec('host check', (it) => {
     assert.match(problemWith({ platform: 'darwin' }), /use a Debian machine/);
   });
 
-  it('rejects a Node version that the bundler does not support, and names it', () => {
-    for (const nodeVersion of ['9.99.0', '18.20.4', '20.18.3', '21.7.3', '22.11.0']) {
+  it('rejects a Node version that is too old, and names it', () => {
+    for (const nodeVersion of ['9.99.0', '18.20.4', '20.20.2', '24.17.0', '25.9.0']) {
       assert.match(problemWith({ nodeVersion }), new RegExp(`this is Node ${nodeVersion}: install`));
     }
-    for (const nodeVersion of ['20.19.0', '20.20.2', '22.12.0', '23.0.0', '100.1.0']) {
+    for (const nodeVersion of ['26.0.0', '27.0.0', '100.1.0']) {
       assert.is(problemWith({ nodeVersion }), 'no problem');
     }
   });

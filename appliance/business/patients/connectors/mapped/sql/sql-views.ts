@@ -1,6 +1,5 @@
 /** Reads a hospital's database views. Each query has its own transaction, so nothing stays locked between queries. */
 import { bulkhead } from 'cockatiel';
-import { groupBy } from '#cluster/base/group-by.js';
 import { OPERATIONS } from '#cluster/schema/his-catalogue.js';
 import { PLACEHOLDER } from '#cluster/schema/his-keys.js';
 import type { InterfaceOfKind, MappedOperation } from '#cluster/schema/interfaces.js';
@@ -172,7 +171,7 @@ export class SqlViews implements Transport {
     let column = zoned.find((one) => columns.includes(one.toLowerCase()));
     const idColumn = fields['id'];
     if (column === undefined && idColumn !== undefined && rows.length > 0 && !this.#zoneFree.has(name)) {
-      const others = groupBy(await probe(), (row) => textAt(row, idColumn));
+      const others = Map.groupBy(await probe(), (row) => textAt(row, idColumn));
       const common = rows.filter((row) => others.has(textAt(row, idColumn)));
       const differs = (row: Row, one: string) =>
         others.get(textAt(row, idColumn))?.every((other) => textAt(other, one) !== textAt(row, one));

@@ -13,7 +13,7 @@ import type { TestContext } from '#test/support/spec.js';
 import { openTables } from '#test/support/store/test-tables.js';
 
 const pemOf = ({ publicKey }: { readonly publicKey: KeyObject }): string =>
-  publicKey.export({ type: 'spki', format: 'pem' }).toString();
+  publicKey.export({ type: 'spki', format: 'pem' });
 const ec = generateKeyPairSync('ec', { namedCurve: 'P-256' });
 const rsaOf = (bytes: number, e = 'AQAB'): string =>
   pemOf({
@@ -22,7 +22,7 @@ const rsaOf = (bytes: number, e = 'AQAB'): string =>
       key: { kty: 'RSA', e, n: Buffer.alloc(bytes, 255).toString('base64url') },
     }),
   });
-const secret = ec.privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+const secret = ec.privateKey.export({ type: 'pkcs8', format: 'pem' });
 
 cases(
   'a key that an operator pastes',

@@ -1,4 +1,4 @@
-import { lookupBy } from '#cluster/base/group-by.js';
+import { lookupBy } from '#cluster/base/lookup-by.js';
 import { assert, spec } from '#test/support/spec.js';
 
 spec('lookupBy', (it) => {

@@ -1,15 +1,3 @@
-/** `Map.groupBy`, which Node.js 20 lacks. Each group keeps the order of `items`. */
-export function groupBy<T, Key>(items: readonly T[], keyOf: (item: T) => Key): ReadonlyMap<Key, T[]> {
-  const groups = new Map<Key, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key) ?? [];
-    group.push(item);
-    groups.set(key, group);
-  }
-  return groups;
-}
-
 /**
  * Returns a lookup of a list's items by key, in the order of the list. Each list is indexed once, at its first lookup, and must
  * not change afterwards.
@@ -22,7 +10,7 @@ export function lookupBy<T, Key>(
   return (items, ...keys) => {
     const index =
       indexes.get(items) ??
-      groupBy(
+      Map.groupBy(
         items.flatMap((item, at) => keysOf(item).map((key) => ({ key, at }))),
         ({ key }) => key,
       );
