@@ -23,6 +23,20 @@ addMissing(Array.prototype, {
   },
 });
 
+// The models that the pages share with the server call it.
+addMissing(Map, {
+  groupBy<T, Key>(items: Iterable<T>, keyOf: (item: T, index: number) => Key) {
+    const groups = new Map<Key, T[]>();
+    for (const [index, item] of [...items].entries()) {
+      const key = keyOf(item, index);
+      const group = groups.get(key) ?? [];
+      group.push(item);
+      groups.set(key, group);
+    }
+    return groups;
+  },
+});
+
 // TypeBox calls it when a page checks its input against a schema.
 addMissing(URL, {
   canParse(url: string, base?: string) {

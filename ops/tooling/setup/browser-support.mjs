@@ -21,7 +21,9 @@ export const STAFF = {
   browsers: [['chrome', 109]],
   target: ['chrome109', 'firefox115', 'safari16.4'],
   harmless: [
-    // web-admin/ui/polyfills.ts adds it.
+    // web-admin/ui/polyfills.ts adds these.
+    'Map.groupBy',
+    '.groupBy()',
     'URL.canParse',
     // ProseMirror, ECharts and React test for these, or catch the error.
     '.caretPositionFromPoint()',
