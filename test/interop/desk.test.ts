@@ -6,7 +6,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { WST846_PRESET } from '#web-admin/features/patients/his/model/wst846-preset.js';
 import { openDeskNodes, serveDeskCall } from '#test/support/business/desk-scene.js';
 import { startMedplum } from '#test/support/interop/fhir-peers.js';
-import { PYTHON_HL7, SPYNE } from '#test/support/interop/tools.js';
+import { PYTHON_HL7, SPYNE_PYTHON } from '#test/support/interop/tools.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { LineProcess } from '#test/support/sip/line-process.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
@@ -86,8 +86,8 @@ async function startFhir(t: TestContext): Promise<Peer> {
 
 async function startPython(t: TestContext) {
   const peer = new LineProcess({
-    command: ['python3', `${projectRoot}/test/support/interop/scheduling_peer.py`],
-    environment: { PYTHONPATH: `${PYTHON_HL7}:${SPYNE}`, PYTHONUTF8: '1' },
+    command: [SPYNE_PYTHON, `${projectRoot}/test/support/interop/scheduling_peer.py`],
+    environment: { PYTHONPATH: PYTHON_HL7, PYTHONUTF8: '1' },
   });
   t.defer(() => peer.stop());
   await peer.line('the peer listens', (line) => line.startsWith('ports'), 60_000);

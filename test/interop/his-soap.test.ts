@@ -12,7 +12,7 @@ import {
   outcomeOf,
   soapConfig,
 } from '#test/support/business/web-adapters.js';
-import { SPYNE } from '#test/support/interop/tools.js';
+import { SPYNE_PYTHON } from '#test/support/interop/tools.js';
 import { assert, spec } from '#test/support/spec.js';
 
 /** The SOAP layer is spyne's. The messages inside it are ours, so this is no test of conformance to WS/T 846. */
@@ -108,8 +108,7 @@ spec('SOAP adapter with spyne', { deadlineMs: 60_000 }, (it, before) => {
     );
 
   before(async (t) => {
-    const server = spawn('python3', ['-c', SERVER], {
-      env: { ...process.env, PYTHONPATH: SPYNE },
+    const server = spawn(SPYNE_PYTHON, ['-c', SERVER], {
       stdio: ['ignore', 'pipe', 'ignore'],
     });
     t.defer(() => void server.kill());

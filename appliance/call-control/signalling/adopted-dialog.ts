@@ -2,7 +2,7 @@
  * Adopts the dialogs of an application that is gone. The engine keeps them together with a payload that the application
  * stored (see the recovery section of docs/integrator/sip-engine.md). drachtio-srf has no support for this, so the commands are
  * sent over its connection and its Dialog is built from the engine's response. The only private parts used are its
- * agent and sockets (5.0.29).
+ * agent and sockets (5.0.32).
  */
 import type { Socket } from 'node:net';
 import Srf from 'drachtio-srf';

@@ -2,7 +2,7 @@
 import type { Credentials } from '../ports/signalling-port.js';
 import type { SrfMessage } from './srf-types.js';
 
-/** A sent request, with the private fields (5.0.29) from which drachtio-srf builds the authenticated retry. */
+/** A sent request, with the private fields (5.0.32) from which drachtio-srf builds the authenticated retry. */
 interface SentRequest extends SrfMessage {
   readonly uri: string;
   readonly _originalParams: { readonly options: { uri: string; proxy?: string } };

@@ -64,7 +64,7 @@ function isGone(status: number): boolean {
 
 /**
  * Whether the engine does not know the dialog: it crashed and found no record in live state, or the call has just ended
- * (drachtio-srf 5.0.29).
+ * (drachtio-srf 5.0.32).
  */
 function isUnknownToEngine(error: unknown): boolean {
   return error instanceof Error && (error as { readonly code?: unknown }).code === 'ENODIALOG';
@@ -80,7 +80,7 @@ function readBye(bye: SrfRequest | undefined, cause = 'hung up'): Parameters<Leg
   return { ...known, by: isLost || !isNormalClearing(text) ? 'network' : 'party', isLost };
 }
 
-/** Waits for the final response. drachtio-srf's promise resolves on the first response, which may be a 100 (5.0.29). */
+/** Waits for the final response. drachtio-srf's promise resolves on the first response, which may be a 100 (5.0.32). */
 function finalResponseTo(dialog: SrfDialog, options: object): Promise<SrfResponse> {
   return new Promise((resolve, reject) => {
     dialog.request(options, (error, response) => {
@@ -255,7 +255,7 @@ export class InDialogRequests {
       throw signallingErrors.SIGNALLING_GONE({ leg: legId });
     const sdp = stampSdp(leg, asLaterOffer(newSdp ?? dialog.local.sdp, dialog.local.sdp, hasNewTypes));
     const headers = { Contact: dialog.local.contact, ...leg.identity };
-    // Avoid `modify()`, which never sends another re-INVITE after one was rejected (5.0.29).
+    // Avoid `modify()`, which never sends another re-INVITE after one was rejected (5.0.32).
     const { status, body = '' } = await this.#requestWithin(legId, dialog, {
       method: 'INVITE',
       body: sdp,

@@ -288,7 +288,7 @@ export class OutgoingLeg {
         this.#rung.add(uri);
         const talkDialogId = allowsTalk(provisional) ? provisional.stackDialogId : undefined;
         if (sent !== undefined) this.#ringing.set(uri, { request: sent, talkDialogId });
-        // Replace drachtio-srf's listener, which answers every UPDATE with our first offer (5.0.29).
+        // Replace drachtio-srf's listener, which answers every UPDATE with our first offer (5.0.32).
         provisional.req
           ?.removeAllListeners('update')
           .on('update', (update: SrfRequest, response: SrfResponse) => {

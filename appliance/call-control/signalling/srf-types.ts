@@ -1,5 +1,5 @@
 /**
- * Types for the parts of drachtio-srf 5.0.29 that we use. Its own declarations omit much of what it documents (body,
+ * Types for the parts of drachtio-srf 5.0.32 that we use. Its own declarations omit much of what it documents (body,
  * auth, cbRequest's error, cancel's options), so its objects are described here by their actual behaviour.
  */
 import type { EventEmitter } from 'node:events';

@@ -1,5 +1,5 @@
 /**
- * Error texts in drachtio-server's exact wording. drachtio-srf 5.0.29 maps "unable to find dialog" to `err.code`
+ * Error texts in drachtio-server's exact wording. drachtio-srf 5.0.32 maps "unable to find dialog" to `err.code`
  * ENODIALOG, and applications match on others.
  */
 export const CONTROL_TEXTS = {

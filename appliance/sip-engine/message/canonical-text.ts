@@ -1,5 +1,5 @@
 /**
- * Rewrites a message for applications in a canonical form that the drachtio-srf 5.0.29 parser interprets the same way
+ * Rewrites a message for applications in a canonical form that the drachtio-srf 5.0.32 parser interprets the same way
  * as the engine. That parser takes seconds on some inputs, throws on others, decodes `%56ia` to Via and `RE%47...` to a
  * method, and joins repeated headers with a comma. To avoid all of this:
  *

@@ -8,7 +8,7 @@ export const DEBIAN_DEPENDENCIES: readonly string[] = [
   'iproute2',
   'iputils-arping',
   'keepalived',
-  // Node links to it.
+  // Node links to it. A node of 1.3 has it through Redis, so its upgrade needs no mirror.
   'libatomic1',
   'libopus0',
   'libstdc++6',

@@ -23,7 +23,6 @@ export const STAFF = {
   harmless: [
     // web-admin/ui/polyfills.ts adds these.
     'Map.groupBy',
-    '.groupBy()',
     'URL.canParse',
     // ProseMirror, ECharts and React test for these, or catch the error.
     '.caretPositionFromPoint()',

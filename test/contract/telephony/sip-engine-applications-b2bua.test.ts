@@ -1,5 +1,5 @@
 /**
- * Tests unmodified drachtio-srf 5.0.29 between two phones: `createB2BUA` and its options, `proxyRequest`, and
+ * Tests unmodified drachtio-srf 5.0.32 between two phones: `createB2BUA` and its options, `proxyRequest`, and
  * transfers.
  */
 import type { RawDialog } from '#test/support/sip/raw-dialog.js';

@@ -1,5 +1,5 @@
 /**
- * Tests outgoing calls with unmodified drachtio-srf 5.0.29: `createUAC`, `request`, CANCEL, credentials and redirects.
+ * Tests outgoing calls with unmodified drachtio-srf 5.0.32: `createUAC`, `request`, CANCEL, credentials and redirects.
  */
 import { isRequest } from '#test/support/sip/raw-sip-peer.js';
 import { respondOutOfDialog, SipBench } from '#test/support/sip/sip-bench.js';

@@ -1,5 +1,5 @@
 /**
- * Tests in-dialog behaviour with unmodified drachtio-srf 5.0.29: re-INVITE, UPDATE, PRACK, hold, subscriptions,
+ * Tests in-dialog behaviour with unmodified drachtio-srf 5.0.32: re-INVITE, UPDATE, PRACK, hold, subscriptions,
  * challenges and races.
  */
 import { respondOutOfDialog, SipBench } from '#test/support/sip/sip-bench.js';

@@ -1,4 +1,4 @@
-/** Tests unmodified drachtio-srf 5.0.29 with phones on TCP or TLS: connection setup, reuse and loss. */
+/** Tests unmodified drachtio-srf 5.0.32 with phones on TCP or TLS: connection setup, reuse and loss. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';

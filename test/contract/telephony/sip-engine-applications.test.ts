@@ -1,5 +1,5 @@
 /**
- * Tests incoming calls with unmodified drachtio-srf 5.0.29: the documented behaviour of `createUAS` and of responses,
+ * Tests incoming calls with unmodified drachtio-srf 5.0.32: the documented behaviour of `createUAS` and of responses,
  * as a phone sees it. The other features are in sip-engine-applications-*.test.ts.
  */
 import { ApplicationProcess } from '#test/support/sip/application-process.js';

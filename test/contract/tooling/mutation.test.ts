@@ -17,6 +17,7 @@ spec('the mutation test', { deadlineMs: 120_000 }, (it) => {
         'uncovered 6 true  →  false',
         'survived 7 count < 3  →  count <= 3',
         'timedOut 10 { done(); }  →  {}',
+        'timedOut 11 done();  →  ;',
         'uncovered 14 { isDamaged = false; }  →  {}',
         'uncovered 15 false  →  true',
       ],

@@ -52,7 +52,7 @@ spec('selected tests', { deadlineMs: 90_000 }, (it, before) => {
 
   it('run again in watch mode whenever an editor replaces a file that they import', async (t) => {
     const run = start(t, '--watch');
-    const source = `${folder}/ops/tooling/setup/npm-parent.mjs`;
+    const source = `${folder}/ops/backup/decide-kept.ts`;
     const original = readFileSync(source, 'utf8');
     const outputOfRound = (round: number): Promise<string> =>
       waitFor(

@@ -62,6 +62,7 @@ const STREAM = `
 const CHROME_109 = `
   for (const name of ['toSorted', 'toReversed', 'toSpliced', 'with']) delete Array.prototype[name];
   for (const name of ['union', 'intersection', 'difference', 'isSubsetOf']) delete Set.prototype[name];
+  delete Map.groupBy;
   delete URL.canParse;
 `;
 

@@ -29,8 +29,9 @@ export const MEDPLUM = join(FOLDER, 'medplum');
 export const NIMBUS = join(FOLDER, 'nimbus');
 /** The PYTHONPATH of PyJWT. */
 export const PYJWT = join(FOLDER, 'pyjwt');
-/** The PYTHONPATH of spyne. */
-export const SPYNE = join(FOLDER, 'spyne');
+const SPYNE = '/usr/lib/python3/dist-packages/spyne';
+/** spyne's last release does not run on Python 3.12 or later, so the tests use Debian's package. */
+export const SPYNE_PYTHON = '/usr/bin/python3';
 /** A Python environment for test/interop/transcribe.py, which downloads its model from Hugging Face. */
 export const WHISPER = join(FOLDER, 'whisper');
 export const SCHEMATHESIS = join(FOLDER, 'schemathesis/bin/schemathesis');
@@ -177,10 +178,10 @@ function installDatabases(): void {
 
 function installHapiHl7(): void {
   const artifacts = [
-    'ca.uhn.hapi:hapi-base:2.5.1',
-    'ca.uhn.hapi:hapi-structures-v25:2.5.1',
-    'org.slf4j:slf4j-api:1.7.36',
-    'joda-time:joda-time:2.12.7',
+    'ca.uhn.hapi:hapi-base:2.6.0',
+    'ca.uhn.hapi:hapi-structures-v25:2.6.0',
+    'org.slf4j:slf4j-api:2.0.20',
+    'joda-time:joda-time:2.15.2',
   ];
   // The folder gets its name only when it is complete.
   const download = `${HAPI_HL7}.part`;
@@ -214,7 +215,7 @@ function installMonitoringTools(): void {
 function installHapiFhir(): void {
   const dependencies = ['structures-r4', 'validation', 'validation-resources-r4', 'caching-caffeine'].map(
     (name) =>
-      `<dependency><groupId>ca.uhn.hapi.fhir</groupId><artifactId>hapi-fhir-${name}</artifactId><version>8.8.1</version></dependency>`,
+      `<dependency><groupId>ca.uhn.hapi.fhir</groupId><artifactId>hapi-fhir-${name}</artifactId><version>9.0.0</version></dependency>`,
   );
   const project = join(FOLDER, 'hapi-fhir');
   mkdirSync(project, { recursive: true });
@@ -230,9 +231,8 @@ function installHapiFhir(): void {
   );
 }
 
-/** Later versions need Node.js 22. */
 function installMedplum(): void {
-  const packages = ['core', 'definitions', 'fhir-router'].map((name) => `@medplum/${name}@4.5.2`);
+  const packages = ['core', 'definitions', 'fhir-router'].map((name) => `@medplum/${name}@5.2.13`);
   run('npm', ['install', '--prefix', MEDPLUM, '--ignore-scripts', '--no-audit', ...packages]);
 }
 
@@ -253,21 +253,21 @@ function installSmsTools(): void {
 }
 
 function installCloudSdks(): void {
-  const packages = ['@alicloud/openapi-util@0.3.2', 'tencentcloud-sdk-nodejs-common@4.1.220'];
+  const packages = ['@alicloud/openapi-util@0.3.3', 'tencentcloud-sdk-nodejs-common@4.1.220'];
   run('npm', ['install', '--prefix', CLOUD_SDKS, '--ignore-scripts', '--no-audit', ...packages]);
 }
 
 function installSpyne(): void {
-  run('python3', ['-m', 'pip', 'install', '--upgrade', '--target', SPYNE, 'spyne==2.14.0', 'lxml']);
+  run('apt-get', ['install', '-y', '--no-install-recommends', 'python3-spyne', 'python3-lxml']);
 }
 
 function installNimbus(): void {
-  const artifact = '-Dartifact=com.nimbusds:nimbus-jose-jwt:9.48';
+  const artifact = '-Dartifact=com.nimbusds:nimbus-jose-jwt:10.11.2';
   run('mvn', ['--batch-mode', 'dependency:copy', artifact, `-DoutputDirectory=${NIMBUS}`]);
 }
 
 function installPyJwt(): void {
-  run('python3', ['-m', 'pip', 'install', '--upgrade', '--target', PYJWT, 'pyjwt[crypto]==2.10.1']);
+  run('python3', ['-m', 'pip', 'install', '--upgrade', '--target', PYJWT, 'pyjwt[crypto]==2.16.0']);
 }
 
 function installSchemathesis(): void {
@@ -298,7 +298,7 @@ function installModelServers(): void {
 
 function installPyHanko(): void {
   run('python3', ['-m', 'venv', '--clear', PYHANKO]);
-  run(join(PYHANKO, 'bin/pip'), ['install', 'pyhanko==0.38.1', 'certomancer-csc-dummy==0.4.2']);
+  run(join(PYHANKO, 'bin/pip'), ['install', 'pyhanko==0.38.3', 'certomancer-csc-dummy==0.4.2']);
 }
 
 function installJq(): void {
@@ -341,7 +341,7 @@ const TOOLS: readonly (readonly [string, string, () => void, string])[] = [
   [SCHEMATHESIS, 'Schemathesis from PyPI', installSchemathesis, 'SCHEMATHESIS'],
   [NIMBUS, 'Nimbus JOSE + JWT from Maven Central', installNimbus, 'NIMBUS'],
   [PYJWT, 'PyJWT from PyPI', installPyJwt, 'PYJWT'],
-  [SPYNE, 'spyne from PyPI', installSpyne, 'SPYNE'],
+  [SPYNE, 'spyne from Debian', installSpyne, 'SPYNE_PYTHON'],
   [join(PYHANKO, 'bin/certomancer'), 'pyHanko and Certomancer from PyPI', installPyHanko, 'PYHANKO'],
   [join(WHISPER, 'bin/pypinyin'), 'faster-whisper from PyPI', installWhisper, 'WHISPER'],
   [LLAMA_SERVER, 'llama.cpp from conda-forge', installLlamaCpp, 'LLAMA_SERVER'],

@@ -252,7 +252,7 @@ export class DialogRequests {
   }
 
   /**
-   * Responds to the PRACK itself if the application cannot: drachtio-srf 5.0.29 responds 501 once it has answered the
+   * Responds to the PRACK itself if the application cannot: drachtio-srf 5.0.32 responds 501 once it has answered the
    * INVITE, and a successor does not know the provisional response.
    */
   #onPrack(request: ServerRequest, dialog: Dialog, message: SipMessage): void {

@@ -1,5 +1,5 @@
 /**
- * Types for the parts of unmodified drachtio-srf 5.0.29 that the test applications use. Its own declarations omit half
+ * Types for the parts of unmodified drachtio-srf 5.0.32 that the test applications use. Its own declarations omit half
  * of the documented API (body, auth, followRedirects, noAck, ...), so the objects are described here by their actual
  * behaviour.
  */

@@ -33,7 +33,7 @@ const PROXIED = 'INVITE sip:d1@h1 SIP/2.0\r\nContent-Length: 0\r\n\r\n';
 const ID = 'd5a4034b-93a1-4dab-9eea-a916d8d55e18';
 const TXN = 'b7026055-dfb3-4969-b28d-e0ba5386bfe5';
 
-/** Payloads captured from drachtio-srf 5.0.29 on this engine's control port. */
+/** Payloads captured from drachtio-srf 5.0.32 on this engine's control port. */
 const SENT_BY_SRF: readonly (readonly [payload: string, command: ControlCommand])[] = [
   [
     `${ID}|authenticate|cymru|wardline,n1`,
