@@ -355,7 +355,7 @@ export const SECTIONS: readonly Section[] = [
   },
   {
     title: 'Comparison with release 1.3',
-    text: "The two releases take turns on the same machine, without speech recognition. A ratio is this release's figure divided by that of 1.3.0.",
+    text: "The two releases take turns on the same machine and the same Node.js, without speech recognition. A ratio is this release's figure divided by that of 1.3.0.",
     targets: [
       {
         source: 'release-cost',

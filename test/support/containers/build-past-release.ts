@@ -9,9 +9,16 @@ const RELEASES = {
   '1.3': { commit: '8f36353e995755f1c4dd6812a58c6db07349ec8f', builtAt: '2027-01-03T00:00:00Z' },
 };
 const BUILD_DEADLINE_MS = 30 * 60_000;
-/** The type check would take most of the time, and does not change the output. */
+/** The Node that the past package gets. An older one makes its upgrade cross Node's versions, as a real site's does. */
+const PAST_NODE = process.env['WARDLINE_PAST_NODE'] ?? process.execPath;
+/**
+ * The type check would take most of the time, and does not change the output. Release 1.3 packages the Node that runs it, and
+ * refuses one without a licence file.
+ */
 const BUILD = `set -e; mkdir -p "$2"; git -C "$0" archive "$1" | tar -xC "$2"; cd "$2"
   sed -i 's/"compilerOptions": {/&"noCheck": true,/' tsconfig.json
+  mkdir -p past-node/bin; ln -sf "$3" past-node/bin/node; touch past-node/LICENSE
+  sed -i "s|process.execPath|'$2/past-node/bin/node'|" ops/tooling/package/runtimes.ts
   npm run package; touch built`;
 
 export type PastRelease = keyof typeof RELEASES;
@@ -24,7 +31,7 @@ export function isPastRelease(release: unknown): release is PastRelease {
 export async function checkOutPastRelease(release: PastRelease, clock: Clock): Promise<string> {
   const folder = `/var/cache/wardline-test/release-${release}`;
   if (!existsSync(`${folder}/built`))
-    await run(['sh', '-c', BUILD, projectRoot, RELEASES[release].commit, folder], {
+    await run(['sh', '-c', BUILD, projectRoot, RELEASES[release].commit, folder, PAST_NODE], {
       clock,
       deadlineMs: BUILD_DEADLINE_MS,
     });

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Runs a command on this checkout's HEAD in a Debian container that starts with nothing but git and this machine's Node.
-# The container shares the host's network. ROOT is built with mmdebstrap if it does not exist, and is kept afterwards.
+# Node needs libatomic1. # The container shares the host's network. ROOT is built with mmdebstrap if it does not exist, and is kept afterwards.
 #
 #     test/support/containers/clean-debian.sh trixie /var/tmp/trixie npm test
 set -eu
@@ -14,7 +14,7 @@ shift 2
 
 if [ ! -d "$root" ]; then
   mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | head -n 1)
-  unshare --mount mmdebstrap --mode=root --variant=apt --dpkgopt=force-unsafe-io --include=git,ca-certificates,mount \
+  unshare --mount mmdebstrap --mode=root --variant=apt --dpkgopt=force-unsafe-io --include=git,ca-certificates,mount,libatomic1 \
     "$release" "$root.$$" "deb ${mirror:?Run apt-get update first} $release main"
   mv "$root.$$" "$root"
 fi
