@@ -186,7 +186,11 @@ spec('alert delivery to other servers', { deadlineMs: 60_000 }, (it, before) => 
       ['wecom', repeat(OK, ' '.repeat(65_536)), 30_000, 'rejected'],
       ['webhook', repeat('HTTP/1.1 307 Moved\r\nLocation: /\r\n\r\n', ' '), 30_000, 'rejected'],
     ] as const) {
-      const server = await listen(t, behave);
+      // Node drops a connection on which a response arrives before the request.
+      const server = await listen(t, (socket) => {
+        if (kind === 'email') behave(socket);
+        else socket.once('data', () => behave(socket));
+      });
       const url = `http://127.0.0.1:${String(server.port)}/`;
       assert.is(
         await outcomeOf({ ...MAIL, kind, url, port: server.port, security: 'none' }, deadlineMs),

@@ -4,7 +4,7 @@ import { generateKeyPairSync } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { openSignInScene, readExamples, tokenOfLink } from '#test/support/business/sign-in-scene.js';
 import { TokenIssuer } from '#test/support/business/token-issuer.js';
-import { NIMBUS, PYJWT } from '#test/support/interop/tools.js';
+import { NIMBUS, PYJWT_PYTHON } from '#test/support/interop/tools.js';
 import { assert, spec } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 
@@ -26,10 +26,9 @@ spec('sign-in tokens of other libraries', { deadlineMs: 120_000 }, (it) => {
     const { cwd } = await scene.trustGuideKey();
     const run = (code: string): string =>
       tokenOfLink(
-        execFileSync('python3', ['-c', code, 'P1'], {
+        execFileSync(PYJWT_PYTHON, ['-W', 'error', '-c', code, 'P1'], {
           cwd,
           encoding: 'utf8',
-          env: { ...process.env, PYTHONPATH: PYJWT },
         }),
       );
     const [example = ''] = readExamples('python');
@@ -44,10 +43,10 @@ spec('sign-in tokens of other libraries', { deadlineMs: 120_000 }, (it) => {
         writeFileSync(`${cwd}/private.pem`, pair.privateKey.export({ type: 'pkcs8', format: 'pem' }));
         await scene.trust(new TokenIssuer(Date.now, pair).key);
       }
-      const jwt = run(example.replace('RS256', algorithm));
+      const jwt = run(example.replaceAll('RS256', algorithm));
       assert.equal([await scene.visit(jwt), await scene.visit(jwt, scene.b)], ONCE, algorithm);
     }
-    const unsigned = run(example.replace('key, algorithm="RS256"', 'None, algorithm="none"'));
+    const unsigned = run(example.replace(/jwt\.Key\.load\(.*"RS256"\)/, 'None').replace('RS256', 'none'));
     assert.is(await scene.visit(unsigned), 'badSignature: anonymous');
   });
 });

@@ -27,8 +27,8 @@ export const HAPI_FHIR = join(FOLDER, 'hapi-fhir/lib');
 export const MEDPLUM = join(FOLDER, 'medplum');
 /** A folder with the JAR file of Nimbus JOSE + JWT. */
 export const NIMBUS = join(FOLDER, 'nimbus');
-/** The PYTHONPATH of PyJWT. */
-export const PYJWT = join(FOLDER, 'pyjwt');
+const PYJWT = join(FOLDER, 'pyjwt-environment');
+export const PYJWT_PYTHON = join(PYJWT, 'bin/python');
 const SPYNE = '/usr/lib/python3/dist-packages/spyne';
 /** spyne's last release does not run on Python 3.12 or later, so the tests use Debian's package. */
 export const SPYNE_PYTHON = '/usr/bin/python3';
@@ -267,7 +267,8 @@ function installNimbus(): void {
 }
 
 function installPyJwt(): void {
-  run('python3', ['-m', 'pip', 'install', '--upgrade', '--target', PYJWT, 'pyjwt[crypto]==2.16.0']);
+  run('python3', ['-m', 'venv', '--clear', PYJWT]);
+  run(join(PYJWT, 'bin/pip'), ['install', 'pyjwt[crypto]==2.16.0']);
 }
 
 function installSchemathesis(): void {
@@ -340,7 +341,7 @@ const TOOLS: readonly (readonly [string, string, () => void, string])[] = [
   [join(CLOUD_SDKS, 'package-lock.json'), 'cloud SDKs from npm', installCloudSdks, 'CLOUD_SDKS'],
   [SCHEMATHESIS, 'Schemathesis from PyPI', installSchemathesis, 'SCHEMATHESIS'],
   [NIMBUS, 'Nimbus JOSE + JWT from Maven Central', installNimbus, 'NIMBUS'],
-  [PYJWT, 'PyJWT from PyPI', installPyJwt, 'PYJWT'],
+  [PYJWT, 'PyJWT from PyPI', installPyJwt, 'PYJWT_PYTHON'],
   [SPYNE, 'spyne from Debian', installSpyne, 'SPYNE_PYTHON'],
   [join(PYHANKO, 'bin/certomancer'), 'pyHanko and Certomancer from PyPI', installPyHanko, 'PYHANKO'],
   [join(WHISPER, 'bin/pypinyin'), 'faster-whisper from PyPI', installWhisper, 'WHISPER'],
