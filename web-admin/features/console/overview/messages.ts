@@ -529,8 +529,8 @@ export const messages = {
     zh: '经中继 {trunk} 拨测 {number} 失败',
   },
   'alarm.testCallFails.next': {
-    en: 'Emergency calls may not get through on this trunk. See Trunks and contact the carrier.',
-    zh: '急救来电可能无法经此中继呼入。请查看“设置 → 中继”页并联系运营商。',
+    en: 'Emergency calls may not get through on this trunk. See the result under Trunks. If it is “Not sent”, check the media relay and the partner node. Otherwise contact the carrier.',
+    zh: '急救来电可能无法经此中继呼入。请在“设置 → 中继”页查看拨测结果。若为“未发出”，请检查媒体转发服务和对端节点；否则请联系运营商。',
   },
   'alarm.testsOverdue': {
     en: 'Scheduled test calls to the emergency numbers have stopped',
