@@ -895,7 +895,7 @@ export const SECTIONS: readonly Section[] = [
   },
   {
     title: 'The demo',
-    text: 'These are the first minutes of a built `npm start`, while it adds its sample data. The start waits for a week of history, and the other days follow at one a second. Three nodes and the browser share the two cores.',
+    text: 'These are the first minutes of a built `npm start`, while it adds its sample data. The start waits for a week of history, and the other days follow at one a second. Three nodes and the browser share the two cores. The first login comes while the DR node is still starting, and waits for CPU time: it has taken from 2 to 9 s on different runs.',
     targets: [
       { source: 'demo', metric: 'firstLoginMs', what: 'First login', unit: 'ms', atMost: { max: 1500 } },
       { source: 'demo', metric: 'pageMs', what: 'Opening a page', unit: 'ms', atMost: { p95: 1000 } },
