@@ -68,9 +68,23 @@ const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
 export class MissingToolError extends Error {}
 
 /** @throws MissingToolError with the end of the program's output. */
+/** Python's `selectors` module waits at most 2^31 - 1 ms, which is about 24 days. */
+const PYTHON_WAIT_SECONDS_MAX = 2_000_000;
+
+/**
+ * Returns this process's environment, with Hugging Face's timeouts cut to what Python can wait. Users of a caching proxy set them
+ * to decades, and huggingface_hub 2.10 then fails with an OverflowError when it opens a connection.
+ */
+export function peerEnvironment(): NodeJS.ProcessEnv {
+  const capped = ['HF_HUB_ETAG_TIMEOUT', 'HF_HUB_DOWNLOAD_TIMEOUT']
+    .filter((name) => Number(process.env[name]) > PYTHON_WAIT_SECONDS_MAX)
+    .map((name) => [name, String(PYTHON_WAIT_SECONDS_MAX)] as const);
+  return { ...process.env, ...Object.fromEntries(capped) };
+}
+
 function run(program: string, args: readonly string[], cwd = FOLDER): string {
   try {
-    return execFileSync(program, args, { cwd, encoding: 'utf8', stdio: 'pipe' });
+    return execFileSync(program, args, { cwd, env: peerEnvironment(), encoding: 'utf8', stdio: 'pipe' });
   } catch (error) {
     const { code, stderr } = error as { readonly code?: string; readonly stderr?: string | null };
     throw new MissingToolError(
@@ -277,9 +291,17 @@ function installSchemathesis(): void {
   run(join(environment, 'bin/pip'), ['install', 'schemathesis==4.32.5']);
 }
 
+const HUB_CLIENT = 'huggingface_hub==2.10.0';
+
 function installWhisper(): void {
   run('python3', ['-m', 'venv', '--clear', WHISPER]);
-  const packages = ['faster-whisper==1.2.1', 'safetensors', 'pypinyin', 'opencc-python-reimplemented'];
+  const packages = [
+    'faster-whisper==1.2.1',
+    HUB_CLIENT,
+    'safetensors',
+    'pypinyin',
+    'opencc-python-reimplemented',
+  ];
   run(join(WHISPER, 'bin/pip'), ['install', ...packages]);
 }
 
@@ -289,7 +311,7 @@ function installLlamaCpp(): void {
 
 function installModelServers(): void {
   run('python3', ['-m', 'venv', '--clear', MODEL_SERVERS]);
-  const packages = ['local-tts-studio==1.0.0', 'piper-tts', 'gguf==0.19.0', 'huggingface_hub'];
+  const packages = ['local-tts-studio==1.0.0', 'piper-tts', 'gguf==0.19.0', HUB_CLIENT];
   run(join(MODEL_SERVERS, 'bin/pip'), ['install', '--no-compile', ...packages]);
   run(join(MODEL_SERVERS, 'bin/python'), [
     join(projectRoot, 'test/interop/prepare_models.py'),

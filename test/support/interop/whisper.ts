@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import process from 'node:process';
 import { projectRoot } from '../project-files.js';
-import { WHISPER } from './tools.js';
+import { peerEnvironment, WHISPER } from './tools.js';
 
 export interface Score {
   readonly file: string;
@@ -18,6 +18,7 @@ export function transcribe(
   const args = [`${projectRoot}/test/interop/transcribe.py`, `${WHISPER}/model`];
   const output = execFileSync(`${WHISPER}/bin/python`, args, {
     input: JSON.stringify(clips),
+    env: peerEnvironment(),
     encoding: 'utf8',
   });
   process.stdout.write(output);
