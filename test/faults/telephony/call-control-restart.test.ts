@@ -132,8 +132,10 @@ spec('call recovery after a call-control restart', { deadlineMs: 120_000 }, (it,
         .toSorted((a, b) => a.arrivedWallMs - b.arrivedWallMs);
     assert.equal(clocks(await waiting()), clocks(queued));
     for (const id of ids) await lab.hears(lab.trunk, 'carrier', id, 'music');
-    for (const { patient, phone } of talks) {
+    for (const { patient, phone, seat } of talks) {
       await lab.trunk.command({ do: 'hangUp', call: patient });
+      // During the call, *13 would only choose the state that follows the wrap-up.
+      await lab.until(lab.phones, phone.extension, seat, isOver, 'the call ends at the seat');
       await lab.dialCode(phone, '*13');
     }
     for (const id of ids) {
