@@ -99,6 +99,9 @@ function authorizationOf(user: string | undefined): string {
 }
 
 const LINE_POLL_MS = 500;
+const ADDRESS_POLL_MS = 500;
+/** How long a call that is due for its fallback route waits for its address to return. Released calls are kept as long. */
+const ADDRESS_WAIT_MS = 12_000;
 
 export class NewRequests {
   readonly #context: EngineContext;
@@ -211,12 +214,11 @@ export class NewRequests {
    * from a call that is still ringing.
    */
   restartFallbackTimer(request: ServerRequest): void {
-    const { wheel, identities } = this.#context;
+    const { wheel } = this.#context;
     if (this.#fallback === undefined) return;
     request.onApplicationResponded();
     const onDue = new Deadline(() => {
-      // If the address has moved, the partner now handles the caller.
-      if (identities.holds(request.source.localAddress)) this.sendElsewhere(request);
+      this.#fallBack(request);
     });
     // Wait in two halves, so that the application still has the second half if the whole machine stalls.
     const halfMs = this.#fallback.afterMs / 2;
@@ -381,12 +383,32 @@ export class NewRequests {
         this.#startDeadline(request, false, true);
         return;
       }
+      if (timeout.then === 'relay') {
+        this.#fallBack(request);
+        return;
+      }
       // Even a rejected call continues elsewhere: on the other node or at an external target.
       this.#table.withdraw(request, true);
-      if (timeout.then === 'relay') this.#relay(request);
-      else this.#rejectUnrouted(request);
+      this.#rejectUnrouted(request);
     });
     request.deadline = wheel.schedule(timeout.forMs, onDue);
+  }
+
+  /**
+   * Sends a call whose timer has expired to its fallback route, but only while its address is on this node. The partner takes a
+   * pending INVITE over with the address, so a relayed copy would arrive there as a second emergency. Call control normally
+   * reports the move, but may be down. If the address returns soon, the partner may never have had the call.
+   */
+  #fallBack(request: ServerRequest, waitedMs = 0): void {
+    const { identities, wheel } = this.#context;
+    if (identities.holds(request.source.localAddress)) this.sendElsewhere(request);
+    else if (waitedMs >= ADDRESS_WAIT_MS) request.tx.abandon();
+    else {
+      const onDue = new Deadline(() => {
+        this.#fallBack(request, waitedMs + ADDRESS_POLL_MS);
+      });
+      request.deadline = wheel.schedule(ADDRESS_POLL_MS, onDue);
+    }
   }
 
   /**
@@ -396,7 +418,7 @@ export class NewRequests {
   #awaitLine(request: ServerRequest, isHeld: boolean): void {
     const onDue = new Deadline(() => {
       if (!this.#hasFreeLine()) this.#awaitLine(request, false);
-      else this.sendElsewhere(request);
+      else this.#fallBack(request);
     });
     request.deadline?.cancel();
     const forMs = (isHeld ? this.#fallback?.afterMs : undefined) ?? LINE_POLL_MS;

@@ -463,6 +463,56 @@ function finalsOf({ received }: VirtualPhone): readonly string[] {
   return [...new Set(finals.map(({ status, to }) => `${String(status)} ${to.tag ?? ''}`))];
 }
 
+spec('a ringing emergency call whose address leaves while call control cannot say so', (it) => {
+  /** How call control fails. Each leaves the call on another timer. */
+  const FAILURES = {
+    'has crashed': (a: EngineBench, application: VirtualApplication) => {
+      application.answer('INVITE', 180);
+      a.loseApplication(application);
+    },
+    'has not responded': () => undefined,
+    'has hung': (_a: EngineBench, application: VirtualApplication) => {
+      application.answer('INVITE', 180);
+      application.command(`serving|${application.last('INVITE').transactionId}`);
+    },
+  };
+
+  /** Returns how many calls the engine has relayed by the end of the absence, and 3 s after the address has returned. */
+  async function countRelayed(
+    fail: (a: EngineBench, application: VirtualApplication) => void,
+    absentMs: number,
+  ): Promise<readonly number[]> {
+    const clock = new FakeClock();
+    let isHere = true;
+    const a = new EngineBench({
+      clock,
+      proxyKey: Buffer.alloc(16, 1),
+      isHeld: (address) => address === ADDRESS_A && isHere,
+      settings: { fallback: tableOf(ADDRESS_B) },
+    });
+    const application = a.application();
+    callEmergency(a.phone('patient', 50));
+    fail(a, application);
+    await clock.advance(500);
+    isHere = false;
+    await clock.advance(absentMs);
+    const whileAbsent = a.engine.counts().relayed;
+    isHere = true;
+    await clock.advance(3000);
+    return [whileAbsent, a.engine.counts().relayed];
+  }
+
+  for (const [failure, fail] of Object.entries(FAILURES)) {
+    it(`is left to the partner if call control ${failure}`, async () => {
+      assert.equal(await countRelayed(fail, 20_000), [0, 0]);
+    });
+
+    it(`is relayed once the address is back after a few seconds, if call control ${failure}`, async () => {
+      assert.equal(await countRelayed(fail, 4000), [0, 1]);
+    });
+  }
+});
+
 spec('an emergency call with no other target', (it) => {
   function engine(clock: FakeClock, held: readonly string[], partner: string): EngineBench {
     const routes = [{ users: ['120'], targets: [{ uri: `sip:${partner}:5060` }] }];
