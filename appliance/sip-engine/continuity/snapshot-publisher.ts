@@ -9,7 +9,7 @@ import type { Dialog } from '../dialog/dialog.js';
 import { writeDialogSnapshot, type UnacknowledgedSuccess } from '../dialog/dialog-snapshot.js';
 import type { SipFlow } from '../transport/sip-flow.js';
 import type { TransactionRecord } from '../transaction/transaction-record.js';
-import type { ContinuityPort } from './continuity-port.js';
+import type { ContinuityPort, HeldOutcome } from './continuity-port.js';
 
 export const RELAY_KEY_PREFIX = 'm/';
 
@@ -136,19 +136,19 @@ export class SnapshotPublisher {
   }
 
   /** Like `beforeSuccess`, for a 100 Trying, which stops the caller's retransmissions. */
-  beforeTrying(then: () => void): void {
+  beforeTrying(then: (outcome: HeldOutcome) => void): void {
     this.#whenHeld(this.#options.tryingHeldMs, then);
   }
 
-  #whenHeld(deadlineMs: number, then: () => void): void {
+  #whenHeld(deadlineMs: number, then: (outcome: HeldOutcome) => void): void {
     const port = this.#port;
     if (port === undefined) {
-      then();
+      then('alone');
       return;
     }
     void port.whenHeld(deadlineMs).then((outcome) => {
       this.#counts[outcome] += 1;
-      then();
+      then(outcome);
     });
   }
 }

@@ -402,7 +402,7 @@ export class NewRequests {
   #fallBack(request: ServerRequest, waitedMs = 0): void {
     const { identities, wheel } = this.#context;
     if (identities.holds(request.source.localAddress)) this.sendElsewhere(request);
-    else if (waitedMs >= ADDRESS_WAIT_MS) request.tx.abandon();
+    else if (waitedMs >= ADDRESS_WAIT_MS) this.#table.leaveToPartner(request);
     else {
       const onDue = new Deadline(() => {
         this.#fallBack(request, waitedMs + ADDRESS_POLL_MS);

@@ -27,6 +27,7 @@ interface Entry {
 
 /** A caller that can satisfy a 401, 420 or 422 sends its INVITE again within this time. */
 const RETRY_MS = 3000;
+const REQUEST_TIMEOUT = 408;
 const ENTRIES_MAX = 200;
 const VALUE_CHARACTERS_MAX = 512;
 /** The headers that identify the caller, the dialled number and a test call. */
@@ -63,7 +64,16 @@ export class RejectedInvites {
    * @param message May be malformed.
    */
   add(message: SipMessage, flow: SipFlow, status: number): void {
-    if (!message.isRequest || message.method !== 'INVITE' || !this.#options.holds(flow.localAddress)) return;
+    if (this.#options.holds(flow.localAddress)) this.#remember(message, flow, status);
+  }
+
+  /** Like `add`, for an INVITE that got no final response because its address moved to a partner that may not have it. */
+  addLost(invite: SipMessage, flow: SipFlow): void {
+    this.#remember(invite, flow, REQUEST_TIMEOUT);
+  }
+
+  #remember(message: SipMessage, flow: SipFlow, status: number): void {
+    if (!message.isRequest || message.method !== 'INVITE') return;
     if (ignoringSyntax(() => message.to.tag) !== undefined) return;
     const { isCarrier, findPhoneAt, clock } = this.#options;
     const { remoteAddress: address, remotePort: port, protocol, localAddress } = flow;

@@ -90,6 +90,7 @@ export class ServerRequestTable {
       addressId,
     });
     request.isRecorded = failed.isRecorded;
+    request.isUnreplicated = failed.isUnreplicated;
     request.isReturned = true;
     this.keep(request);
     this.publishInvite(request);
@@ -185,6 +186,16 @@ export class ServerRequestTable {
     owner.send(writeDialogMessage(owner.newMessageId(), notice));
   }
 
+  /**
+   * Drops an INVITE that no application is serving, because its address has moved. If the partner may never have had it,
+   * nobody else knows of the caller, so it is reported for a callback.
+   */
+  leaveToPartner({ tx, message, source, isAnswered, isUnreplicated }: ServerRequest): void {
+    if (isUnreplicated && !isAnswered && message !== undefined)
+      this.#context.rejectedInvites.addLost(message, source);
+    tx.abandon();
+  }
+
   /** Marks a request as having its final response, so that no other can be sent. */
   settle(request: ServerRequest): void {
     request.settle();
@@ -215,7 +226,8 @@ export class ServerRequestTable {
    */
   sendTrying(request: ServerRequest): void {
     this.publishInvite(request);
-    this.#context.publisher.beforeTrying(() => {
+    this.#context.publisher.beforeTrying((outcome) => {
+      request.isUnreplicated = outcome === 'alone';
       const { message } = request;
       if (request.isAnswered || message === undefined || request.tx.lastStatus > 0) return;
       this.#trying(request, message);

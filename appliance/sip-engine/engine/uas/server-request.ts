@@ -48,6 +48,8 @@ export class ServerRequest {
   isReturned = false;
   /** It has returned because too many calls were ringing at the targets, and is sent there once one has stopped. */
   awaitsLine = false;
+  /** The partner did not confirm in time that it has stored the INVITE, so a takeover may miss it. */
+  isUnreplicated = false;
   /** A CDR attempt was emitted and still needs its stop event. */
   isRecorded = false;
   /** Set for an INVITE once a reliable provisional response has been sent. */

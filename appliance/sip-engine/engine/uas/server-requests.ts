@@ -157,7 +157,12 @@ export class ServerRequests {
 
   /** Silently drops pending INVITEs that the partner has imported along with the address. */
   forgetWaiting(addressId: string, leftWallMs: number): void {
-    for (const { tx, meta } of this.#table.waitingAt(addressId)) if (meta.atMs <= leftWallMs) tx.abandon();
+    for (const request of this.#table.waitingAt(addressId)) {
+      if (request.meta.atMs > leftWallMs) continue;
+      // Call control itself calls back the callers whom it has answered and the partner does not know.
+      if (request.silentSinceMs === undefined) request.tx.abandon();
+      else this.#table.leaveToPartner(request);
+    }
   }
 
   /**

@@ -97,11 +97,12 @@ spec('emergency fallback when no application answers', (it) => {
     assert.is(a.engine.counts().relayed, 1);
   });
 
-  function openLimited(callsMax: number) {
+  function openLimited(callsMax: number, isHere = () => true) {
     const clock = new FakeClock();
     const routes = [{ users: ['120'], targets: [{ uri: `sip:139@10.77.1.${String(LINE_HOST)}` }] }];
     const bench = new EngineBench({
       clock,
+      isHeld: (address) => address === ADDRESS_A && isHere(),
       settings: { fallback: { ...tableOf(ADDRESS_B), routes, callsMax } },
     });
     const line = bench.phone('line', LINE_HOST);
@@ -141,6 +142,20 @@ spec('emergency fallback when no application answers', (it) => {
       await play(600);
       assert.equal([ringing.length, application?.take()], application ? [1, 'INVITE'] : [2, undefined]);
     });
+
+  it('gives a free line to no call whose address has left', async () => {
+    let isHere = true;
+    const { bench, line, ringing, play } = openLimited(1, () => isHere);
+    callEmergency(bench.phone('patient', 50));
+    await play(2100);
+    callEmergency(bench.phone('second', 51));
+    await play(3000);
+    line.call().respond(ringing[0]!, 200);
+    const { relayed } = bench.engine.counts();
+    isHere = false;
+    await play(20_000);
+    assert.is(bench.engine.counts().relayed, relayed);
+  });
 
   it('tells an application that routes CANCEL that the engine has taken the call, but not that the caller has', async () => {
     const { clock, a, caller } = makePair();

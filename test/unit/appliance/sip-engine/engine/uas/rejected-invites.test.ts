@@ -1,4 +1,6 @@
 /** Tests that the engine reports each call that it ends without an application, whatever the cause. */
+import { FakeClock } from '#cluster/base/clock.js';
+import { FakeContinuity } from '#test/support/fakes/fake-continuity.js';
 import { assert, spec } from '#test/support/spec.js';
 import { ADDRESS_A, EngineBench, type BenchOptions } from '../engine-bench.js';
 import type { PhoneCall, PhoneRequestOptions, VirtualPhone } from '../virtual-phone.js';
@@ -123,13 +125,32 @@ spec('an INVITE that the engine rejects', (it) => {
     assert.equal(await statuses(), []);
   });
 
-  it('is not reported once its address has moved to the partner', async () => {
-    let isHeld = true;
-    const { carrier, statuses } = open({ isHeld: () => isHeld });
-    dial(carrier);
-    isHeld = false;
-    assert.equal(await statuses(), []);
-  });
+  const MOVES = [
+    ['is left to a partner that has stored it', 'paired', 'down', []],
+    ['is left to a partner that has stored it, when call control returns', 'paired', 'back', []],
+    ['is reported if the partner has not stored it', 'alone', 'down', [408]],
+    ['is reported if the partner has not stored it, when call control returns', 'alone', 'back', [408]],
+    ['is left to call control, which calls back what it was ringing', 'alone', 'ringing', []],
+  ] as const;
+  for (const [outcome, state, callControl, expected] of MOVES)
+    it(`whose address has moved ${outcome}`, async () => {
+      const clock = new FakeClock();
+      const continuity = new FakeContinuity(clock);
+      continuity.setState(state);
+      let isHeld = true;
+      const { bench, carrier, statuses } = open({ clock, continuity, isHeld: () => isHeld });
+      const application = callControl === 'ringing' ? bench.application() : undefined;
+      dial(carrier);
+      application?.answer('INVITE', 180);
+      await bench.advance(500);
+      isHeld = false;
+      await bench.advance(500);
+      if (callControl !== 'down') {
+        bench.engine.release('a', 2);
+        bench.engine.forgetReleased('a', 2);
+      }
+      assert.equal(await statuses(), expected);
+    });
 
   it('is reported for a registered phone that fails its challenge, but not for an unknown source', async () => {
     const { bench, statuses } = open({
