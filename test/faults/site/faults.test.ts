@@ -52,6 +52,8 @@ const EXPECTED: readonly RegExp[] = [
   /"LIVE_STATE_UNAVAILABLE".* within 500 ms/,
   /"message":"Connection timeout".*"msg":"redis is unavailable; further failures are not logged"/,
   /"msg":"redis is not responding; reconnecting"/,
+  // For the same reason, a local client gives up on a status request before the store has answered it.
+  /^rqlited\.log: \[http\] .* failed to write status to client write tcp 10\.77\.0\.2:\d+->10\.77\.0\.2:/,
 ];
 const ERROR_PATTERN = /\berror\b|\bERR\b|\bfail|panic|fatal|exception|"level":"(warn|error|fatal)"/i;
 
