@@ -98,6 +98,9 @@ export type Approval = ValueOf<typeof approval>;
 /** The signatures of a grant's requester and approver, in either order. */
 const grantApproval = object({ ...approvalFields, cosignature: optional(approval) });
 
+/** The COSE algorithms (RFC 9053, RFC 8812) of the passkeys whose approvals the vault can verify, in order of preference. */
+export const PASSKEY_ALGORITHMS = { eddsa: -8, es256: -7, rs256: -257 } as const;
+
 export type GrantApproval = ValueOf<typeof grantApproval>;
 
 /** The statement that two pinned people sign to pin another person's credential. */

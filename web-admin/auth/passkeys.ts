@@ -1,5 +1,6 @@
 /** Passkeys (WebAuthn) for 2FA. This is the only server file that imports @simplewebauthn/server. */
 import type { AuthenticationResponseJSON, RegistrationResponseJSON } from '@simplewebauthn/server';
+import { PASSKEY_ALGORITHMS } from '#cluster/contracts/key-vault.js';
 import type { AccountRecord, PasskeyRecord } from '#cluster/store/identity/identity-port.js';
 
 /**
@@ -34,6 +35,9 @@ export interface PasskeysPort {
 /** The library would slow down every start of the panel. */
 const loadWebAuthn = () => import('@simplewebauthn/server');
 
+/** A passkey also signs approvals. The library's defaults change with its version, and include some that the vault refuses. */
+const supportedAlgorithmIDs = Object.values(PASSKEY_ALGORITHMS);
+
 function bytesOf(base64url: string): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(Buffer.from(base64url, 'base64url'));
 }
@@ -47,6 +51,7 @@ export const webAuthnPasskeys: PasskeysPort = {
       userDisplayName: account.displayName,
       userID: new TextEncoder().encode(account.accountId),
       excludeCredentials: account.passkeys.map(({ id }) => ({ id })),
+      supportedAlgorithmIDs,
       authenticatorSelection: { residentKey: 'preferred', userVerification: 'required' },
     }),
 
@@ -65,6 +70,7 @@ export const webAuthnPasskeys: PasskeysPort = {
         expectedChallenge: challenge,
         expectedOrigin: origin,
         expectedRPID: host,
+        supportedAlgorithmIDs,
         requireUserVerification: true,
       });
       if (registrationInfo === undefined) return undefined;

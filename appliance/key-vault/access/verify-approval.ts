@@ -1,14 +1,14 @@
 /** Verifies a person's signature over a statement, made with a browser key or a passkey. Pure. */
 import { createHash, createPublicKey, verify, type KeyObject, type webcrypto } from 'node:crypto';
 import { canonicalize } from 'json-canonicalize';
-import type { Approval, ApproverCredential } from '#cluster/contracts/key-vault.js';
+import { PASSKEY_ALGORITHMS, type Approval, type ApproverCredential } from '#cluster/contracts/key-vault.js';
 
 const RP_ID_HASH_BYTES = 32;
 const USER_PRESENT_AND_VERIFIED = 0x05;
 const RSA_BITS_MIN = 2048;
 const CBOR = { unsigned: 0, negative: 1, bytes: 2, map: 5 } as const;
 /** The COSE labels of RFC 9052 section 7.1 and the algorithms of RFC 9053. */
-const COSE = { algorithm: 3, es256: -7, eddsa: -8, rs256: -257 } as const;
+const COSE = { algorithm: 3, ...PASSKEY_ALGORITHMS } as const;
 
 function bytesOf(base64url: string): Buffer {
   return Buffer.from(base64url, 'base64url');

@@ -1,3 +1,4 @@
+import type { PublicKeyCredentialCreationOptionsJSON } from '@simplewebauthn/server';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { webAuthnPasskeys } from '#web-admin/auth/passkeys.js';
 import { SoftwareAuthenticator } from '#test/support/panel/software-authenticator.js';
@@ -58,6 +59,15 @@ spec('passkey', (it) => {
     assert.is(await isLogin(new SoftwareAuthenticator().logIn(challenge, RELYING_PARTY)), false);
     assert.is(await isLogin({}), false);
     assert.is(await isLogin(null), false);
+  });
+
+  it('is offered only the algorithms with which the vault can verify an approval', async () => {
+    const options = await webAuthnPasskeys.registrationOptions(ACCOUNT, RELYING_PARTY);
+    const { pubKeyCredParams } = options as PublicKeyCredentialCreationOptionsJSON;
+    assert.equal(
+      pubKeyCredParams.map(({ alg }) => alg),
+      [-8, -7, -257],
+    );
   });
 
   it('requires user verification by fingerprint or PIN', async () => {
