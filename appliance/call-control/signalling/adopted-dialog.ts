@@ -278,7 +278,7 @@ export async function reclaimDialogs(
 }
 
 /**
- * Awaits a drachtio-srf operation, which would otherwise never settle if the connection broke.
+ * Awaits a drachtio-srf operation, most of which would otherwise never settle if the connection broke.
  * @throws EngineGone if the connection to the engine breaks first.
  */
 export function whileConnected<T>(srf: SrfApi, work: Promise<T>): Promise<T> {

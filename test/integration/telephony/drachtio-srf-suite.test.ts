@@ -8,9 +8,9 @@ import { assert, spec } from '#test/support/spec.js';
 
 /** The suite's files in their original order, with the number of assertions in each. */
 const FILES: Readonly<Record<string, number>> = {
-  b2b: 19,
+  b2b: 20,
   'reinvite-tests': 1,
-  uac: 19,
+  uac: 21,
   uas: 8,
   proxy: 2,
   utils: 27,

@@ -13,6 +13,7 @@ import { parseComposeFile, type SuiteHost } from './compose-file.js';
 /** Hosts on which the tests start sipp themselves. Docker would assign them arbitrary addresses. */
 const HOSTS_OF_TESTS: readonly SuiteHost[] = [
   { name: 'sipp-uas-b-teardown', address: '172.29.0.50', scenario: 'uas.xml' },
+  { name: 'sipp-uas-608', address: '172.29.0.51', scenario: 'uas-608.xml' },
 ];
 export const CONTROL_PORT = 9022;
 export const CONTROL_SECRET = 'cymru';

@@ -1,7 +1,7 @@
 /**
  * The subset of `tape` that the suite uses, which avoids that package and its ninety dependencies. As in tape, tests
- * run in sequence, assertions never throw, and a test finishes by calling `end`. A test fails if it never calls `end`
- * or asserts afterwards.
+ * run in sequence, assertions never throw, and a test finishes by calling `end` or, if it is async, by returning.
+ * A test fails if it never finishes or asserts afterwards.
  */
 import { once } from 'node:events';
 import { inspect } from 'node:util';
@@ -50,6 +50,10 @@ export class TapeTest extends EventTarget {
     else report(Boolean(value), name);
   }
 
+  match(text: unknown, pattern: RegExp, name?: string): void {
+    this.ok(typeof text === 'string' && pattern.test(text), name);
+  }
+
   error(error: unknown, name = 'there is no error'): void {
     if (error && !this.isOver) report(false, name, error);
     else this.ok(true, name);
@@ -88,7 +92,11 @@ async function runAll(): Promise<void> {
   for (const { test, body } of tests) {
     process.stdout.write(`# ${test.name}\n`);
     const ended = once(test, 'end');
-    body(test);
+    const result = body(test);
+    if (result instanceof Promise) {
+      await result;
+      if (!test.isOver) test.end();
+    }
     await ended;
   }
   process.stdout.write(`1..${String(count)}\n`);
