@@ -14,8 +14,11 @@ export interface Conversion {
 }
 
 const PROGRAM = fileURLToPath(new URL('./convert-article-main.js', import.meta.url));
-/** V8's limit covers only the heap, so the kernel limits all data, in KiB. */
-const LAUNCHER = 'ulimit -c 0 && ulimit -d 600000 && exec "$@"';
+/** What a conversion may allocate, in KiB. V8's own limit covers only the heap, so the kernel limits all data. */
+const DATA_KIB = 600_000;
+/** V8 maps this much for compiled code at start-up. It stays almost untouched, but the kernel counts it as data. */
+const CODE_RANGE_KIB = 512 * 1024;
+const LAUNCHER = `ulimit -c 0 && ulimit -d ${String(DATA_KIB + CODE_RANGE_KIB)} && exec "$@"`;
 const LIMITS = { timeout: 10_000, killSignal: 'SIGKILL', maxBuffer: 16 * 1024 * 1024 } as const;
 
 /** @param name Empty if the content is the rows of a sheet: a JSON list of articles with Markdown as their `html`. */
