@@ -1,6 +1,6 @@
 #!/bin/sh
 # Runs a command on this checkout's HEAD in a Debian container that starts with nothing but git and this machine's Node.
-# Node needs libatomic1. # The container shares the host's network. ROOT is built with mmdebstrap if it does not exist, and is kept afterwards.
+# Node needs libatomic1. The container shares the host's network. ROOT is built with mmdebstrap if it does not exist, and is kept afterwards.
 #
 #     test/support/containers/clean-debian.sh trixie /var/tmp/trixie npm test
 set -eu
