@@ -133,7 +133,7 @@ export function PatientCard({ card, checkedBy, openReport, children }: PatientCa
         title={t('patient.appointments')}
         rows={inOrderOfInterest(appointments, nodeNowMs()).map(
           ({ ref, startWallMs, endWallMs, queueNumber, department, doctor, whereabouts, status, doubt }) => (
-            <li key={ref} style={doubt && { flexWrap: 'wrap' }}>
+            <li key={ref}>
               <time>
                 {minute(startWallMs)}
                 {endWallMs !== undefined && `-${axisTimeText(endWallMs, zone)}`}
