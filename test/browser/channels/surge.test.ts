@@ -13,6 +13,7 @@ import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { storeSettings } from '#test/support/panel/store-settings.js';
+import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 
@@ -93,7 +94,15 @@ spec('the surge plan in the panel', { deadlineMs: 120_000 }, (it, before) => {
 
   it("shows the reserve agents' answers, and extends and ends the plan", async () => {
     const { page } = pages;
-    await page.getByRole('row', { name: /周敏.*Delivered.*Coming/ }).waitFor();
+    for (const [language, name, file] of [
+      ['zh', /周敏.*已送达/, 'surge.zh-CN.png'],
+      ['en', /周敏.*Delivered.*Coming/, 'surge.png'],
+    ] as const) {
+      await pages.setLanguage(language);
+      await pages.show({});
+      await page.getByRole('row', { name }).waitFor();
+      await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/${file}` });
+    }
     assert.equal(await findViolations(page), []);
     for (const name of ['Extend', 'End now']) {
       await page.getByRole('button', { name }).click();

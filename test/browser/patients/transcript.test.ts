@@ -52,7 +52,7 @@ async function check(pages: PagesBrowser, name: string, prepare: () => Promise<v
     await pages.setLanguage(language);
     await prepare();
     violations.push(...(await findViolations(pages.page)));
-    await screenshot(pages, `${name}-${language}`);
+    await screenshot(pages, language === 'zh' ? `${name}.zh-CN` : name);
   }
   assert.equal(violations, []);
 }

@@ -38,7 +38,10 @@ spec('held work in the panel', { deadlineMs: 120_000 }, (it) => {
         [
           "INSERT INTO outbound_calls (id, purpose, priority, state, created_wall_ms, expires_wall_ms, sealed) VALUES ('c', '', 1, 'waiting', 0, 9e12, '')",
         ],
-        ["INSERT INTO site_merges VALUES (1, 'a', 0, 'pending', 0, 0), (1, 'b', 0, 'pending', 0, 0)"],
+        [
+          "INSERT INTO site_merges VALUES (1, 'a', ?1, 'pending', 0, 0), (1, 'b', ?1, 'pending', 0, 0)",
+          Date.now() - HOUR_MS,
+        ],
         ...HOLD_UNFINISHED,
       ],
       10_000,

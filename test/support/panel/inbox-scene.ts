@@ -114,7 +114,7 @@ export async function openInboxScene(t: TestContext, store: StorePort, panel: Op
     const seats = AGENTS.map(({ id, departments: departmentIds }, index) => {
       const agentId = states[index] === 'loggedOut' ? undefined : id;
       const fields = { agentId, departmentIds, state: states[index], skills: {}, idleSinceWallMs: index };
-      return seatOf(id.replace(/^1/, '8'), fields) as Seat;
+      return seatOf(id.replace(/^1/, '8'), { ...fields, stateSinceWallMs: clock.wallMs() }) as Seat;
     });
     state.seats = Object.fromEntries(seats.map((seat) => [seat.seatId, seat]));
     await show([], seats);
