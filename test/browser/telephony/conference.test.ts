@@ -3,6 +3,7 @@
  * screenshots are left in artefacts/panel-shots.
  */
 import { join } from 'node:path';
+import { findClipped } from '#test/support/browser/find-clipped.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
@@ -123,6 +124,15 @@ spec('conferences in a browser', { deadlineMs: 110_000 }, (it) => {
     await pages.goTo('supervisor');
     await pages.setLanguage('en');
     await show([]);
+    // The agents' buttons need no scrolling on a laptop, whether the calls are beside them or below.
+    await page.getByRole('button', { name: 'Whisper' }).waitFor();
+    const size = page.viewportSize()!;
+    const agents = "document.querySelector('.console-lists > section')";
+    for (const width of [1280, 1366]) {
+      assert.equal(await findClipped(page, width, 768), []);
+      assert.is(await page.evaluate(`${agents}.scrollWidth - ${agents}.clientWidth`), 0, String(width));
+    }
+    await page.setViewportSize(size);
     await page.getByRole('button', { name: 'Whisper' }).click();
     await page.getByLabel('Your desk phone').fill('8007');
     await page.keyboard.press('Enter');
