@@ -124,6 +124,10 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
   it('imports several files, and names the row that is wrong', async () => {
     const { page } = pages;
     await button('导入').click();
+    const category = page.locator('#import-category');
+    assert.is(await category.inputValue(), '');
+    await category.fill('住院服务');
+    await category.press('Tab');
     const files = { 'a.md': '# 探视时间\n\n下午三点', 'b.md': '# 陪护' };
     await page.locator('input[type=file]').setInputFiles(
       Object.entries(files).map(([name, text]) => ({

@@ -22,6 +22,13 @@ const BLOCKS = [
 const SCRIPTS = ['sup', 'sub'];
 const SPANS = ['colspan', 'rowspan'];
 
+function transformLink(tagName: string, attribs: sanitizeHtml.Attributes): sanitizeHtml.Tag {
+  // No id is kept, so a footnote's link would lead nowhere. A span is not allowed, which leaves only its text.
+  if (/^#(?!\/)/.test(attribs['href'] ?? '')) return { tagName: 'span', attribs: {} };
+  // A link must not replace the page of an agent who is in a call.
+  return { tagName, attribs: { ...attribs, target: '_blank', rel: 'noopener noreferrer' } };
+}
+
 const OPTIONS: sanitizeHtml.IOptions = {
   allowedTags: [...INLINE, ...BLOCKS, ...SCRIPTS],
   allowedAttributes: { a: ['href', 'target', 'rel'], ol: ['start'], th: SPANS, td: SPANS },
@@ -30,8 +37,7 @@ const OPTIONS: sanitizeHtml.IOptions = {
   nonTextTags: ['script', 'style', 'textarea', 'option', 'title', 'xml'],
   nestingLimit: 40,
   transformTags: {
-    // A link must not replace the page of an agent who is in a call.
-    a: sanitizeHtml.simpleTransform('a', { target: '_blank', rel: 'noopener noreferrer' }),
+    a: transformLink,
     b: 'strong',
     i: 'em',
     del: 's',

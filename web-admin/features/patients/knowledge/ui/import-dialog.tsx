@@ -19,7 +19,7 @@ export function ImportDialog({
   readonly close: () => void;
 }): ReactNode {
   const t = useTexts();
-  const [category, setCategory] = useState(categories[0] ?? '');
+  const [category, setCategory] = useState('');
   const [submit, setSubmit] = useState(false);
   const [isBusy, setBusy] = useState(false);
   const [results, setResults] = useState<readonly (readonly [name: string, outcome: ReactNode])[]>([]);

@@ -19,6 +19,12 @@ spec('knowledge base text', (it) => {
     assert.is(sanitise('<b>10<sup>9</sup></b>'), '<strong>10<sup>9</sup></strong>');
   });
 
+  it('keeps only the text of a link within the document, whose target is not kept', () => {
+    assert.is(sanitise('<p><sup><a href="#footnote-1" id="ref">[1]</a></sup></p>'), '<p><sup>[1]</sup></p>');
+    for (const href of ['#/tickets', 'https://example.org/#top'])
+      assert.match(sanitise(`<a href="${href}">a</a>`), `href="${href}"`);
+  });
+
   it('recognises a dosage, but not a laboratory value or a frequency', () => {
     const dosages = ['二甲双胍 500mg', '每次两片', '一次口服 2 粒', '０.５毫克', '5 mg/kg'];
     const others = ['血糖 90 mg/dL', 'CRP 10mg/L', '每日三次测量血压', '每次 30 分钟'];
