@@ -21,13 +21,8 @@ const BLOCKS = [
 /** Without their tags, m², 10⁹ and the like would become wrong numbers. */
 const SCRIPTS = ['sup', 'sub'];
 const SPANS = ['colspan', 'rowspan'];
-
-function transformLink(tagName: string, attribs: sanitizeHtml.Attributes): sanitizeHtml.Tag {
-  // No id is kept, so a footnote's link would lead nowhere. A span is not allowed, which leaves only its text.
-  if (/^#(?!\/)/.test(attribs['href'] ?? '')) return { tagName: 'span', attribs: {} };
-  // A link must not replace the page of an agent who is in a call.
-  return { tagName, attribs: { ...attribs, target: '_blank', rel: 'noopener noreferrer' } };
-}
+/** A website or a page of the panel. A link to a footnote or a neighbouring file would lead nowhere. */
+const REACHABLE = /^\s*(?:https?:|#?\/)/i;
 
 const OPTIONS: sanitizeHtml.IOptions = {
   allowedTags: [...INLINE, ...BLOCKS, ...SCRIPTS],
@@ -36,8 +31,11 @@ const OPTIONS: sanitizeHtml.IOptions = {
   allowProtocolRelative: false,
   nonTextTags: ['script', 'style', 'textarea', 'option', 'title', 'xml'],
   nestingLimit: 40,
+  exclusiveFilter: ({ tag, attribs }) =>
+    tag === 'a' && !REACHABLE.test(attribs['href'] ?? '') && 'excludeTag',
   transformTags: {
-    a: transformLink,
+    // A link must not replace the page of an agent who is in a call.
+    a: sanitizeHtml.simpleTransform('a', { target: '_blank', rel: 'noopener noreferrer' }),
     b: 'strong',
     i: 'em',
     del: 's',

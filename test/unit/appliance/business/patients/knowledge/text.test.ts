@@ -19,9 +19,14 @@ spec('knowledge base text', (it) => {
     assert.is(sanitise('<b>10<sup>9</sup></b>'), '<strong>10<sup>9</sup></strong>');
   });
 
-  it('keeps only the text of a link within the document, whose target is not kept', () => {
-    assert.is(sanitise('<p><sup><a href="#footnote-1" id="ref">[1]</a></sup></p>'), '<p><sup>[1]</sup></p>');
-    for (const href of ['#/tickets', 'https://example.org/#top'])
+  it('keeps only the text of a link to a footnote or a file, because its target is not imported', () => {
+    for (const href of ['#footnote-1', 'other.md', '../x/y.html#z', 'file:///C:/a.docx', ''])
+      assert.is(
+        sanitise(`<p><a href="${href}">10<sup>9</sup></a><b>a</b> b</p>`),
+        '<p>10<sup>9</sup><strong>a</strong> b</p>',
+        href,
+      );
+    for (const href of ['#/tickets', '/#/tickets', 'HTTP://example.org', 'https://example.org/#top'])
       assert.match(sanitise(`<a href="${href}">a</a>`), `href="${href}"`);
   });
 
