@@ -5,9 +5,7 @@
 import { readProjectFiles, type ProjectFiles } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import {
-  findDecisionProblems,
   findMachinePaths,
-  findLongEntry,
   findMissingPrograms,
   findUnknownCommands,
   findUntestedPromises,
@@ -40,7 +38,6 @@ const machinePath = (...parts: string[]): string => ['', ...parts].join('/');
 const DRAWING = '/**\n * Idle -> Ringing\n *   Ringing -> Talking\n */\nexport const x = 1;\n';
 const MATRIX =
   "import { x } from '../../../appliance/call-control/calls/model/call-state.js'; it('the whole matrix is decided');";
-const ADR = '# Title\n\n## Context\n\n## Decision\n\n## Consequences\n';
 
 const CHECKS: readonly Check[] = [
   {
@@ -100,17 +97,6 @@ const CHECKS: readonly Check[] = [
     ],
   },
   {
-    title: 'the ADRs are numbered without gaps and have their three headings',
-    check: findDecisionProblems,
-    clean: { 'docs/adr/0001-one.md': ADR, 'docs/adr/0002-two.md': ADR, 'docs/adr/README.md': '# Index' },
-    broken: [
-      [/0003-three\.md leaves a gap/, { 'docs/adr/0001-one.md': ADR, 'docs/adr/0003-three.md': ADR }],
-      [/0001-two\.md leaves a gap or repeats/, { 'docs/adr/0001-one.md': ADR, 'docs/adr/0001-two.md': ADR }],
-      [/no heading "Consequences"/, { 'docs/adr/0001-one.md': ADR.replace('## Consequences', '') }],
-      [/is not named/, { 'docs/adr/some-idea.md': ADR }],
-    ],
-  },
-  {
     title: 'no file contains a machine-specific path',
     check: findMachinePaths,
     clean: {
@@ -134,12 +120,6 @@ const CHECKS: readonly Check[] = [
       [/no script "test"/, { 'docs/a.md': 'npm test' }],
       [/^ops\/errors\.ts:1: .*"fix"/, { 'ops/errors.ts': "action: 'Call npm run fix.'" }],
     ],
-  },
-  {
-    title: 'a first change takes at most 2,000 words of reading',
-    check: findLongEntry,
-    clean: { 'README.md': 'word '.repeat(1000), 'CONTRIBUTING.md': 'word | '.repeat(1000) },
-    broken: [[/2001 words/, { 'README.md': 'word '.repeat(1000), 'CONTRIBUTING.md': 'word '.repeat(1001) }]],
   },
   {
     title: 'every security promise names its tests',

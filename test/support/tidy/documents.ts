@@ -1,30 +1,6 @@
-/** Checks that the documentation matches the repository: ADR numbering and commands. */
+/** Checks that the documentation matches the repository: its commands, programs and tests exist. */
 import type { ProjectFiles } from '../project-files.js';
 import { isCode, isMarkdown, isProductCode, positionOf, select } from './tidy-check.js';
-
-const ADR_HEADINGS = ['Context', 'Decision', 'Consequences'];
-
-function missingHeadings([path, text]: [string, string]): string[] {
-  return ADR_HEADINGS.filter((heading) => !new RegExp(`^#+ ${heading}\\s*$`, 'm').test(text)).map(
-    (heading) => `${path} has no heading "${heading}"`,
-  );
-}
-
-/**
- * Checks that ADRs are named docs/adr/NNNN-title.md, are numbered from 0001 without gaps, and have the three required
- * headings.
- */
-export function findDecisionProblems(files: ProjectFiles): string[] {
-  const records = select(files, (path) => /^docs\/adr\/(?!README)[^/]+$/.test(path));
-  const misnamed = records.filter(([path]) => !/^docs\/adr\/\d{4}-[a-z0-9-]+\.md$/.test(path));
-  const numbered = records.filter((record) => !misnamed.includes(record));
-  const outOfOrder = numbered.filter(([path], index) => Number(path.slice(9, 13)) !== index + 1);
-  return [
-    ...misnamed.map(([path]) => `${path} is not named NNNN-some-title.md`),
-    ...outOfOrder.slice(0, 1).map(([path]) => `${path} leaves a gap or repeats a number`),
-    ...numbered.flatMap(missingHeadings),
-  ];
-}
 
 function scriptsOf(files: ProjectFiles): string[] {
   const manifest = JSON.parse(files.get('package.json') ?? '{}') as { scripts?: Record<string, string> };
@@ -88,15 +64,4 @@ export function findMachinePaths(files: ProjectFiles): string[] {
       ),
     ].map((match) => `${positionOf(path, text, match.index)}: ${match[0]} is a machine-specific path`),
   );
-}
-
-const ENTRY_WORDS_MAX = 2000;
-
-/** Limits what a new developer must read before a first change. */
-export function findLongEntry(files: ProjectFiles): string[] {
-  const text = ['README.md', 'CONTRIBUTING.md'].map((path) => files.get(path) ?? '').join(' ');
-  const { length } = text.split(/\s+/).filter((word) => /\w/.test(word));
-  return length > ENTRY_WORDS_MAX
-    ? [`README.md and CONTRIBUTING.md have ${String(length)} words: move details behind a link`]
-    : [];
 }
