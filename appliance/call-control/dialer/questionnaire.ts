@@ -1,6 +1,6 @@
 /** The script of a programme's call. The business process conducts the dialogue, and stores each answer at once. */
 import type { Client } from '#cluster/base/contract.js';
-import type { FollowUpCallContract } from '#cluster/contracts/follow-up.js';
+import type { FollowUpCallContract } from '#cluster/contracts/programmes.js';
 import type { CalleeInput } from '#cluster/rules/callees/model/call-turn.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
 import { writeNumber } from '#firmware-config/derive/dialled-forms.js';

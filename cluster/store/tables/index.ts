@@ -14,7 +14,7 @@ import { CONVERSATIONS_TABLES } from './conversations.js';
 import { DESK_TABLES } from './desk.js';
 import { DIALER_TABLES } from './dialer.js';
 import { EMERGENCIES_TABLES } from './emergencies.js';
-import { FOLLOW_UP_TABLES } from './follow-up.js';
+import { FOLLOW_UP_TABLES } from './programmes.js';
 import { HIS_TABLES } from './his.js';
 import { INSIGHTS_TABLES } from './insights.js';
 import { KEY_CUSTODY_TABLES } from './key-custody.js';

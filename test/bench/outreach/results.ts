@@ -1,6 +1,6 @@
 /** Measures the results page of a satisfaction programme with a year of discharges, through the panel and on rqlited. */
-import { figureKeyOf } from '#appliance/business/channels/follow-up/model/figure-key.js';
-import type { Results } from '#appliance/business/channels/programmes/schemas.js';
+import { figureKeyOf } from '#appliance/business/channels/programmes/model/figure-key.js';
+import type { Results } from '#appliance/business/channels/programmes/results/schemas.js';
 import { lastDays, periodOf } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { sum } from '#cluster/base/lists.js';

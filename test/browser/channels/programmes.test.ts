@@ -1,7 +1,7 @@
 /** The programmes in a browser, with real business processes. Its screenshots are left in artefacts/panel-shots. */
 import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
-import type { PlanView } from '#appliance/business/channels/follow-up/schemas.js';
+import type { PlanView } from '#appliance/business/channels/programmes/schemas.js';
 import { ChinesePage } from '#test/support/browser/chinese-page.js';
 import { chooseTemplate } from '#test/support/browser/choose-template.js';
 import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';

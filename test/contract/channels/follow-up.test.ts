@@ -1,7 +1,7 @@
 /** Follow-up plans from the HL7 feed to the record in the HIS, on two business processes, a panel and a test store. */
 import type { TaskList, TaskView } from '#appliance/business/patients/tasks/schemas.js';
-import { saveFollowUpSettings } from '#appliance/business/channels/follow-up/index.js';
-import type { OutcomeWeek, PlanView } from '#appliance/business/channels/follow-up/schemas.js';
+import { saveFollowUpSettings } from '#appliance/business/channels/programmes/index.js';
+import type { OutcomeWeek, PlanView } from '#appliance/business/channels/programmes/schemas.js';
 import {
   getMessageText,
   listMessages,
@@ -10,7 +10,7 @@ import {
 } from '#appliance/business/channels/sms/index.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
-import type { FollowUpTask } from '#cluster/contracts/follow-up.js';
+import type { FollowUpTask } from '#cluster/contracts/programmes.js';
 import type { QuestionnaireRecord } from '#cluster/contracts/patient.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { StorePort } from '#cluster/store/store-port.js';

@@ -1,9 +1,9 @@
 /** Satisfaction programmes, lists and the ends of an automatic call, on two business processes, a panel and a test store. */
-import { finishCall } from '#appliance/business/channels/follow-up/call-outcomes.js';
-import { FollowUpFeature } from '#appliance/business/channels/follow-up/feature.js';
-import type { CallOutcome } from '#appliance/business/channels/follow-up/model/after-call.js';
-import type { EnrolmentSummary } from '#appliance/business/channels/follow-up/schemas.js';
-import type { Results } from '#appliance/business/channels/programmes/schemas.js';
+import { finishCall } from '#appliance/business/channels/programmes/call-outcomes.js';
+import { FollowUpFeature } from '#appliance/business/channels/programmes/feature.js';
+import type { CallOutcome } from '#appliance/business/channels/programmes/model/after-call.js';
+import type { EnrolmentSummary } from '#appliance/business/channels/programmes/schemas.js';
+import type { Results } from '#appliance/business/channels/programmes/results/schemas.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import type { AgentResult } from '#cluster/schema/campaign-states.js';

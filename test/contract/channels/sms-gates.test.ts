@@ -2,7 +2,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { addCallbackToken, readSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { readSurgePlan } from '#appliance/business/channels/surge/index.js';
-import { readSurveySettings } from '#appliance/business/channels/surveys/index.js';
+import { readSurveySettings } from '#appliance/business/channels/programmes/after-contact/index.js';
 import { ProvenSettings } from '#cluster/store/config/proven-settings.js';
 import { Store } from '#cluster/store/store.js';
 import type { StorePort } from '#cluster/store/store-port.js';

@@ -1,6 +1,6 @@
 /** What the staff of one department can learn of, send to and write about the patients of another. */
 import { readFileSync } from 'node:fs';
-import { EXAMPLE_PLANS } from '#appliance/business/channels/follow-up/model/examples.js';
+import { EXAMPLE_PLANS } from '#appliance/business/channels/programmes/model/examples.js';
 import { ConsentStore } from '#appliance/business/patients/consents/consent-store.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import type { TaskList, TaskView } from '#appliance/business/patients/tasks/schemas.js';

@@ -1,6 +1,6 @@
 /** Numbers are looked up by a hash of their last digits. No feature may take one number for another that ends alike. */
 import { planOpenConversation } from '#appliance/business/channels/conversations/conversation-rows.js';
-import { SurveyResponses } from '#appliance/business/channels/surveys/survey-responses.js';
+import { SurveyResponses } from '#appliance/business/channels/programmes/after-contact/survey-responses.js';
 import { detect } from '#appliance/business/governance/risk/detect.js';
 import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import type { TaskList } from '#appliance/business/patients/tasks/schemas.js';

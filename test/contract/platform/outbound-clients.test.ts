@@ -5,8 +5,8 @@ import { networkInterfaces } from 'node:os';
 import type { ProviderKind } from '#appliance/business/channels/sms/model/providers.js';
 import { openGateway } from '#appliance/business/channels/sms/providers/index.js';
 import { sendToQueue } from '#appliance/business/channels/sms/sms-fetcher.js';
-import { exchange } from '#appliance/business/channels/surveys/outside-service.js';
-import type { ActiveSurveySettings } from '#appliance/business/channels/surveys/survey-settings.js';
+import { exchange } from '#appliance/business/channels/programmes/after-contact/outside-service.js';
+import type { ActiveSurveySettings } from '#appliance/business/channels/programmes/after-contact/survey-settings.js';
 import { downloadPack } from '#appliance/business/governance/risk/packs.js';
 import type { SigningConfig } from '#appliance/business/patients/consents/consent-settings.js';
 import { remoteKey } from '#appliance/business/patients/consents/signer/remote-key.js';
@@ -147,7 +147,7 @@ const CLIENTS: Readonly<Record<string, Client | readonly Client[]>> = {
   'appliance/business/channels/sms/gateways/session-gateway.ts': [sms('smpp'), sms('cmpp3')],
   'appliance/business/channels/sms/sms-fetcher.ts': ({ connector, url }) =>
     sendToQueue(connector, { method: 'POST', url: new URL(url), headers: {}, body: '' }),
-  'appliance/business/channels/surveys/outside-service.ts': ({ connector, url }) => {
+  'appliance/business/channels/programmes/after-contact/outside-service.ts': ({ connector, url }) => {
     const active = { settings: { links: { isOutside: true, url } }, answerKeys: {} };
     return exchange(connector, active as ActiveSurveySettings, [], []);
   },

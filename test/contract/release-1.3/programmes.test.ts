@@ -1,7 +1,7 @@
 /** The plans, surveys and answers of a 1.3 site are programmes with results after the upgrade. See README.md. */
-import type { ContactView, PlanView } from '#appliance/business/channels/follow-up/schemas.js';
-import type { Results } from '#appliance/business/channels/programmes/schemas.js';
-import type { SurveySettingsView } from '#appliance/business/channels/surveys/schemas.js';
+import type { ContactView, PlanView } from '#appliance/business/channels/programmes/schemas.js';
+import type { Results } from '#appliance/business/channels/programmes/results/schemas.js';
+import type { SurveySettingsView } from '#appliance/business/channels/programmes/after-contact/schemas.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { BusinessNode } from '#test/support/business/business-node.js';

@@ -1,4 +1,4 @@
-import { EXAMPLE_PLANS } from '#appliance/business/channels/follow-up/model/examples.js';
+import { EXAMPLE_PLANS } from '#appliance/business/channels/programmes/model/examples.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import { openSeedWriter } from '#test/support/box/seed-writer.js';
 import { PATIENTS } from '#test/support/site/hospital.js';

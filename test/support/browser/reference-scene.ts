@@ -6,7 +6,7 @@ import { createAdapter } from '#appliance/business/patients/connectors/adapters.
 import { dayOf } from '#cluster/base/calendar.js';
 import { FakeClock, RealClock } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
-import type { FOLLOW_UP_PAGE_CONTRACT } from '#cluster/contracts/follow-up.js';
+import type { FOLLOW_UP_PAGE_CONTRACT } from '#cluster/contracts/programmes.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import { Store } from '#cluster/store/store.js';
 import { withChecksum } from '#firmware-config/load/config-checksum.js';

@@ -2,12 +2,12 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
-import { EXAMPLE_PLANS } from '#appliance/business/channels/follow-up/model/examples.js';
-import { needsClinician } from '#appliance/business/channels/follow-up/model/plan.js';
-import type { EnrolmentSummary, Plan, PlanView } from '#appliance/business/channels/follow-up/schemas.js';
+import { EXAMPLE_PLANS } from '#appliance/business/channels/programmes/model/examples.js';
+import { needsClinician } from '#appliance/business/channels/programmes/model/plan.js';
+import type { EnrolmentSummary, Plan, PlanView } from '#appliance/business/channels/programmes/schemas.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { OutboundCall } from '#cluster/contracts/dialer.js';
-import type { FOLLOW_UP_PAGE_CONTRACT, FollowUpCallContract } from '#cluster/contracts/follow-up.js';
+import type { FOLLOW_UP_PAGE_CONTRACT, FollowUpCallContract } from '#cluster/contracts/programmes.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { findFreePortRange } from '../free-port.js';
 import { inboundOn, openHl7Adapter, TIME_ZONE } from '../his/hl7-peer.js';

@@ -2,7 +2,7 @@
  * The writes of test/contract/security/each-role.test.ts that act on a patient's task, message or form. The HIS or a colleague
  * first makes that object, so only the roles that may use the route pay for it.
  */
-import { saveFollowUpSettings } from '#appliance/business/channels/follow-up/index.js';
+import { saveFollowUpSettings } from '#appliance/business/channels/programmes/index.js';
 import { hisLink } from '#appliance/business/patients/his-link/index.js';
 import { ArticleStore } from '#appliance/business/patients/knowledge/index.js';
 import type { TaskList } from '#appliance/business/patients/tasks/schemas.js';

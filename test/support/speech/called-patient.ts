@@ -1,5 +1,5 @@
 /** A patient in a programme's automated call, with the real call control and business process. SIP and RTP are simulated. */
-import { ContactStore } from '#appliance/business/channels/follow-up/contact-store.js';
+import { ContactStore } from '#appliance/business/channels/programmes/contact-store.js';
 import type { OutboundCall } from '#cluster/contracts/dialer.js';
 import type { CallTurn } from '#cluster/rules/callees/model/call-turn.js';
 import { answerText, kindOf } from '#cluster/rules/questionnaires/model/questionnaire.js';

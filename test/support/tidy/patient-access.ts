@@ -12,7 +12,7 @@ const KNOWN: Readonly<Record<string, string>> = {
   'appliance/business/features.ts': 'wires the module to the HIS integration',
   'appliance/business/main.ts': 'provides the adapters',
   'appliance/business/channels/attendance/count-attendance.ts': 'stores only counts by day',
-  'appliance/business/channels/follow-up/plans.ts': 'queues the refs of recent stays for a check',
+  'appliance/business/channels/programmes/plans.ts': 'queues the refs of recent stays for a check',
 };
 
 /** These files of the HIS integration have types and pure functions, or reach no patient. */

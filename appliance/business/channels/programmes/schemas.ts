@@ -1,76 +1,182 @@
-/** The results of a programme. */
+/** The requests and views of follow-up plans. */
 import Type, { type Static } from 'typebox';
 import { requestHints } from '#cluster/base/request-hints.js';
-import { QuestionSchema } from '#cluster/schema/questionnaire.js';
-import { frozen, nullable, strict, text } from '../../base/schemas.js';
-import { RATED } from './model/figures.js';
+import { fillHint } from '#cluster/base/text-table.js';
+import { ANSWER_LEVELS } from '#cluster/schema/questionnaire-codes.js';
+import { QuestionnaireFields } from '#cluster/schema/questionnaire.js';
+import { filled, flag, frozen, nullable, strict, text } from '../../base/schemas.js';
+import { OBSTACLES } from '../campaigns/model/obstacles.js';
+import {
+  CONTACT_PROBLEMS,
+  CONTACT_STATES,
+  END_REASONS,
+  FOLLOW_UP_CHANNELS,
+  PLAN_PURPOSES,
+  PLAN_TRIGGERS,
+} from './model/codes.js';
+import { followUpHints } from './model/hints.js';
 
-const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: requestHints.day.en });
+const count = (minimum: number, maximum: number) =>
+  Type.Integer({
+    minimum,
+    maximum,
+    description: fillHint(requestHints.numberBetween, { min: minimum, max: maximum }),
+  });
 
-export const ResultDays = Type.Object({ from: day, to: day }, strict);
-export type ResultDays = Static<typeof ResultDays>;
-
-export const ResultFilter = Type.Object(
+const PlanFields = Type.Object(
   {
-    ...ResultDays.properties,
-    /** The `key` of the question to rank by. Default: the first. */
-    question: Type.Optional(text(64, requestHints.listedValue.en)),
+    name: filled(60, followUpHints.name60.en),
+    /** Default: `clinical`. */
+    purpose: Type.Optional(Type.Enum(PLAN_PURPOSES, { description: requestHints.listedValue.en })),
+    /** Its nurses get the tickets and the calls. It is empty only in a template. */
+    department: text(64, requestHints.listedValue.en, 0),
+    /** Gets the tickets that show a patient's rating. A satisfaction programme must name it. */
+    lowScoreDepartment: Type.Optional(text(64, followUpHints.lowScores.en)),
+    trigger: Type.Enum(PLAN_TRIGGERS, { description: requestHints.listedValue.en }),
+    /** Codes or names. An encounter must match one of each list that is not empty. */
+    hisDepartments: Type.Array(filled(64, followUpHints.hisCodeOrName.en), {
+      maxItems: 100,
+      description: requestHints.values.en,
+    }),
+    diagnoses: Type.Array(
+      Type.String({
+        pattern: '^[A-Za-z0-9][A-Za-z0-9.+*-]{0,19}$',
+        description: followUpHints.diagnosisCode.en,
+      }),
+      { maxItems: 100, description: requestHints.values.en },
+    ),
+    /** The share of the patients who are asked. Default: all. */
+    percent: Type.Optional(count(1, 100)),
+    /** A discharge or visit within this many days of one that has enrolled the patient is left out. Satisfaction programmes count together. */
+    restDays: Type.Optional(count(1, 365)),
+    /** Counted from the day of the discharge, visit or enrolment, which is day 0. */
+    days: Type.Array(count(0, 365), {
+      minItems: 1,
+      maxItems: 12,
+      uniqueItems: true,
+      description: followUpHints.days.en,
+    }),
+    /** Repeats the questionnaire at this interval until the enrolment is ended. */
+    everyDays: Type.Optional(count(7, 365)),
+    validDays: count(1, 14),
+    /** In the order in which they are tried. */
+    channels: Type.Array(Type.Enum(FOLLOW_UP_CHANNELS, { description: requestHints.listedValue.en }), {
+      minItems: 1,
+      uniqueItems: true,
+      description: followUpHints.atLeastOneChannel.en,
+    }),
+    /** A patient who has answered nothing in the end becomes a task. */
+    reportsUnreached: Type.Optional(flag),
+    ...QuestionnaireFields,
   },
   strict,
 );
-export type ResultFilter = Static<typeof ResultFilter>;
+const Plan = frozen(PlanFields);
+export type Plan = Static<typeof Plan>;
 
-const figures = {
-  answers: Type.Integer(),
-  average: nullable(
-    Type.Number({ description: "Of the values, or of a choice's scores. Null for too few answers." }),
-  ),
-  satisfied: nullable(Type.Number({ description: 'The share of 4 and 5 in a rating, from 0 to 1.' })),
-};
-
-const QuestionResult = Type.Object({
-  key: Type.String(),
-  question: QuestionSchema,
-  ...figures,
-  counts: Type.Array(Type.Object({ value: Type.Number(), count: Type.Integer() }), {
-    description: 'Empty for too few answers.',
-  }),
-  trend: Type.Array(Type.Object(figures), { description: 'One for each of `periods`.' }),
+export const PlanRevision = Type.Integer({
+  minimum: 0,
+  description: followUpHints.planRevision.en,
 });
 
-const Ranked = Type.Object({
-  id: Type.String({
-    description: 'Empty for the answers whose department, ward, doctor or agent is not known.',
-  }),
-  name: Type.String({ description: "As the HIS gives it. Empty for Wardline's own departments and agents." }),
-  rank: nullable(Type.Integer()),
-  ...figures,
-});
+export const EditedPlan = frozen(Type.Object({ ...PlanFields.properties, revision: PlanRevision }, strict));
+export type EditedPlan = Static<typeof EditedPlan>;
 
-export const Results = frozen(
+export const PlanView = frozen(
   Type.Object({
-    reach: Type.Array(
-      Type.Object({
-        channel: Type.String({ description: 'The last that was used. Empty if none could be.' }),
-        due: Type.Integer(),
-        answered: Type.Integer({ description: 'Those with at least one answer.' }),
-        completed: Type.Integer(),
-      }),
-    ),
-    closedUntil: nullable(
-      Type.String({ description: 'Satisfaction counts only whole months, up to this day. Otherwise null.' }),
-    ),
-    periods: Type.Array(Type.String(), { description: 'The first day of each point of the trends.' }),
-    questions: Type.Array(QuestionResult),
-    rankings: Type.Array(Type.Object({ by: Type.Enum(RATED), rows: Type.Array(Ranked) })),
+    id: Type.String(),
+    revision: Type.Integer(),
+    draft: Plan,
+    needsApproval: Type.Boolean({ description: 'The draft differs from the version in force.' }),
+    lacksClinics: Type.Boolean({
+      description: 'Its department has not been given the clinics that it selects.',
+    }),
+    obstacle: nullable(Type.Enum(OBSTACLES, { description: 'What the HIS or one of its channels lacks.' })),
+    isAuthor: Type.Boolean({ description: 'The account has edited the draft, and so cannot approve it.' }),
+    approved: nullable(Type.Object({ version: Type.Integer(), by: Type.String(), wallMs: Type.Number() })),
+    isEnrolling: Type.Boolean(),
+    patients: Type.Integer({ description: 'How many are being followed.' }),
   }),
 );
-export type Results = Static<typeof Results>;
-export type QuestionResult = Results['questions'][number];
-export type Ranking = Results['rankings'][number];
+export type PlanView = Static<typeof PlanView>;
 
-export const Remark = Type.Object({
-  text: Type.String(),
-  contactId: Type.Optional(Type.String({ description: 'The call or chat that was rated.' })),
+export const FollowUpSettings = Type.Object(
+  {
+    /** Without it, no links are sent. */
+    publicUrl: Type.Optional(
+      Type.String({
+        pattern: '^https?://[^\\s?#@]+$',
+        maxLength: 200,
+        description: followUpHints.publicUrl.en,
+      }),
+    ),
+    templateId: Type.Optional(text(64, requestHints.existingTemplate.en)),
+    fromHour: count(0, 23),
+    toHour: count(1, 24),
+  },
+  strict,
+);
+export type FollowUpSettings = Static<typeof FollowUpSettings>;
+
+export const EnrolmentFilter = Type.Object(
+  {
+    planId: Type.Optional(text(64, requestHints.listedValue.en)),
+    patientId: Type.Optional(text(64, followUpHints.patientId.en)),
+  },
+  strict,
+);
+export type EnrolmentFilter = Static<typeof EnrolmentFilter>;
+
+export const ListedPatient = Type.Object(
+  { patientId: filled(64, followUpHints.patientId.en), name: filled(64, followUpHints.patientName.en) },
+  strict,
+);
+export type ListedPatient = Static<typeof ListedPatient>;
+
+const contactState = Type.Enum(CONTACT_STATES);
+const level = Type.Enum(ANSWER_LEVELS);
+
+export const EnrolmentSummary = frozen(
+  Type.Object({
+    id: Type.String(),
+    patientName: Type.String(),
+    planName: Type.String(),
+    version: Type.Integer(),
+    day: Type.String({ description: 'The date of the discharge or visit.' }),
+    status: Type.Enum(['active', 'finished', ...END_REASONS]),
+    contacts: Type.Array(
+      Type.Object({ day: Type.Integer(), state: contactState, hasTicket: Type.Boolean() }),
+    ),
+  }),
+);
+export type EnrolmentSummary = Static<typeof EnrolmentSummary>;
+
+export const ContactView = frozen(
+  Type.Object({
+    day: Type.Integer(),
+    opensWallMs: Type.Number(),
+    state: contactState,
+    channel: nullable(Type.Enum(FOLLOW_UP_CHANNELS)),
+    problem: nullable(Type.Enum(CONTACT_PROBLEMS)),
+    score: Type.Integer(),
+    level,
+    lines: Type.Array(
+      Type.Object({ id: Type.String(), question: Type.String(), answer: Type.String(), level }),
+    ),
+    ticketId: nullable(Type.String()),
+    writeState: nullable(Type.String({ description: 'The state of the write to the HIS.' })),
+  }),
+);
+export type ContactView = Static<typeof ContactView>;
+
+export const OutcomeWeek = Type.Object({
+  week: Type.String({ description: 'The date of its Monday.' }),
+  patients: Type.Integer({ description: 'Discharged or seen in this week, and due to be contacted by now.' }),
+  reached: Type.Integer({ description: 'Those of them who have answered a question.' }),
+  questionnaires: Type.Integer({ description: 'Their questionnaires that are over.' }),
+  completed: Type.Integer(),
+  tickets: Type.Integer({ description: 'Opened in this week for a worrying or an emergency answer.' }),
+  lateTickets: Type.Integer({ description: 'Those without a response by their deadline.' }),
+  responseMs: nullable(Type.Number({ description: 'The median time to the first response.' })),
 });
-export type Remark = Static<typeof Remark>;
+export type OutcomeWeek = Static<typeof OutcomeWeek>;

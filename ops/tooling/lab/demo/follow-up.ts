@@ -5,9 +5,9 @@ import {
   readFollowUpSettings,
   saveFollowUpSettings,
   savePlan,
-} from '#appliance/business/channels/follow-up/index.js';
-import { EXAMPLE_PLANS } from '#appliance/business/channels/follow-up/model/examples.js';
-import type { Plan } from '#appliance/business/channels/follow-up/schemas.js';
+} from '#appliance/business/channels/programmes/index.js';
+import { EXAMPLE_PLANS } from '#appliance/business/channels/programmes/model/examples.js';
+import type { Plan } from '#appliance/business/channels/programmes/schemas.js';
 import { readSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { readClinicMap, saveClinicMap } from '#appliance/business/patients/access/index.js';
 import { loadSla, planOpenTicket } from '#appliance/business/patients/tickets/index.js';

@@ -1,6 +1,6 @@
 /** Gives a satisfaction programme three to four months of answers. Their stays are invented, so the figures are written here too. */
-import { figureKeyOf } from '#appliance/business/channels/follow-up/model/figure-key.js';
-import type { Plan } from '#appliance/business/channels/follow-up/schemas.js';
+import { figureKeyOf } from '#appliance/business/channels/programmes/model/figure-key.js';
+import type { Plan } from '#appliance/business/channels/programmes/schemas.js';
 import { addDays, dayOf, periodOf } from '#cluster/base/calendar.js';
 import { seededRng } from '#cluster/base/rng.js';
 import type { DemoContext } from './context.js';

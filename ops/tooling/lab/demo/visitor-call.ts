@@ -1,6 +1,6 @@
 /** Has a follow-up programme call the demo page's patient. A programme asks a patient only once a day, so each call has its own. */
-import { enrolPatients } from '#appliance/business/channels/follow-up/index.js';
-import { EXAMPLE_PLANS } from '#appliance/business/channels/follow-up/model/examples.js';
+import { enrolPatients } from '#appliance/business/channels/programmes/index.js';
+import { EXAMPLE_PLANS } from '#appliance/business/channels/programmes/model/examples.js';
 import { readClinicMap } from '#appliance/business/patients/access/index.js';
 import { demoPatient } from '../his/demo-patients.js';
 import type { DemoContext } from './context.js';

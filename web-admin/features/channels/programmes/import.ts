@@ -1,9 +1,9 @@
 /** Imports the patients of a programme. Their numbers are those that the HIS has registered. */
 import type { ServiceContext } from '#appliance/business/base/context.js';
 import type { Actor } from '#appliance/business/base/model/actor.js';
-import { enrolPatients } from '#appliance/business/channels/follow-up/index.js';
-import { followUpHints } from '#appliance/business/channels/follow-up/model/hints.js';
-import { ListedPatient } from '#appliance/business/channels/follow-up/schemas.js';
+import { enrolPatients } from '#appliance/business/channels/programmes/index.js';
+import { followUpHints } from '#appliance/business/channels/programmes/model/hints.js';
+import { ListedPatient } from '#appliance/business/channels/programmes/schemas.js';
 import { runImport, type ImportCall } from '#web-admin/http/run-import.js';
 
 export function importPatients(context: ServiceContext, actor: Actor, planId: string, call: ImportCall) {

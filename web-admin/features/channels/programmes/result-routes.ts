@@ -2,13 +2,17 @@
 import { buffer } from 'node:stream/consumers';
 import Type from 'typebox';
 import { frozen, strict, text } from '#appliance/business/base/schemas.js';
-import { listRemarks, readAllResults, readResults } from '#appliance/business/channels/programmes/index.js';
+import {
+  listRemarks,
+  readAllResults,
+  readResults,
+} from '#appliance/business/channels/programmes/results/read-results.js';
 import {
   Remark,
   ResultDays,
   ResultFilter,
   Results,
-} from '#appliance/business/channels/programmes/schemas.js';
+} from '#appliance/business/channels/programmes/results/schemas.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { answerText, textIn } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { Cell, Sheet } from '#cluster/tabular/sheet.js';

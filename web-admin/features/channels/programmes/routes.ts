@@ -29,15 +29,15 @@ import {
   stopEnrolment,
   viewEnrolment,
   withdrawReports,
-} from '#appliance/business/channels/follow-up/index.js';
-import { PLAN_PURPOSES } from '#appliance/business/channels/follow-up/model/codes.js';
-import { followUpHints } from '#appliance/business/channels/follow-up/model/hints.js';
+} from '#appliance/business/channels/programmes/index.js';
+import { PLAN_PURPOSES } from '#appliance/business/channels/programmes/model/codes.js';
+import { followUpHints } from '#appliance/business/channels/programmes/model/hints.js';
 import {
   ENROLLERS,
   FOLLOW_UP_SETTERS,
   PLAN_APPROVERS,
   PLAN_MANAGERS,
-} from '#appliance/business/channels/follow-up/model/roles.js';
+} from '#appliance/business/channels/programmes/model/roles.js';
 import {
   ContactView,
   EditedPlan,
@@ -48,11 +48,11 @@ import {
   OutcomeWeek,
   PlanRevision,
   PlanView,
-} from '#appliance/business/channels/follow-up/schemas.js';
+} from '#appliance/business/channels/programmes/schemas.js';
 import { agentOf } from '#appliance/business/patients/tasks/index.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
-import { FOLLOW_UP_STEPS } from '#cluster/contracts/follow-up.js';
+import { FOLLOW_UP_STEPS } from '#cluster/contracts/programmes.js';
 import { TEXT_LENGTH_MAX } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import { configHints } from '#cluster/schema/hints.js';
 import { QuestionSchema } from '#cluster/schema/questionnaire.js';

@@ -9,8 +9,8 @@ import {
   readSurveySettings,
   saveSurveySettings,
   sendsLinks,
-} from '#appliance/business/channels/surveys/index.js';
-import { SurveyResponse } from '#appliance/business/channels/surveys/schemas.js';
+} from '#appliance/business/channels/programmes/after-contact/index.js';
+import { SurveyResponse } from '#appliance/business/channels/programmes/after-contact/schemas.js';
 import { SurveySettingsSchema, type SurveySettings } from '#cluster/schema/surveys.js';
 import { withWordingApproval } from '#web-admin/http/approve-wording.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
@@ -19,7 +19,10 @@ import { routeWith } from '#web-admin/http/route.js';
 import { contactParams } from '../../telephony/calls/schemas.js';
 import { findCommonAddress, readUses } from '../public-address/uses.js';
 import type { Parts } from './feature.js';
-import { RESULT_READERS, SURVEY_VIEWERS } from '#appliance/business/channels/surveys/model/roles.js';
+import {
+  RESULT_READERS,
+  SURVEY_VIEWERS,
+} from '#appliance/business/channels/programmes/after-contact/model/roles.js';
 
 const SettingsView = Type.Object({
   version: Type.Integer(),

@@ -1,7 +1,7 @@
 /** Turns sums of answers into figures and rankings, and withholds those that could show one patient's answer. Pure. */
 import { sum } from '#cluster/base/lists.js';
 import type { QuestionKind } from '#cluster/schema/questionnaire-codes.js';
-import type { Ranking } from '../schemas.js';
+import type { Ranking } from '../results/schemas.js';
 
 export const RATED = ['department', 'ward', 'doctor', 'agent'] as const;
 export type Rated = (typeof RATED)[number];

@@ -1,8 +1,8 @@
 /** What the list, the results page and its export share. Pure. */
 import type { Directory } from '#appliance/business/base/directory.js';
-import { EXAMPLE_PLANS } from '#appliance/business/channels/follow-up/model/examples.js';
-import { PLAN_MANAGERS } from '#appliance/business/channels/follow-up/model/roles.js';
-import type { Ranking } from '#appliance/business/channels/programmes/schemas.js';
+import { EXAMPLE_PLANS } from '#appliance/business/channels/programmes/model/examples.js';
+import { PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.js';
+import type { Ranking } from '#appliance/business/channels/programmes/results/schemas.js';
 import { DEFAULT_SURVEY_SETTINGS } from '#cluster/rules/surveys/model/default-surveys.js';
 
 export const PROGRAMME_READERS = [...PLAN_MANAGERS, 'complianceOfficer'] as const;

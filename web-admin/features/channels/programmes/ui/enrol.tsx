@@ -1,8 +1,8 @@
 /** Enrols patients in a programme that follows a list: one by one, or from a spreadsheet. */
 import { App } from 'antd';
 import type { ReactNode } from 'react';
-import { ENROLLERS } from '#appliance/business/channels/follow-up/model/roles.ts';
-import type { ListedPatient } from '#appliance/business/channels/follow-up/schemas.ts';
+import { ENROLLERS } from '#appliance/business/channels/programmes/model/roles.ts';
+import type { ListedPatient } from '#appliance/business/channels/programmes/schemas.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { DialogButton } from '#web-admin/ui/buttons.tsx';
 import { SelectField, TextField } from '#web-admin/ui/fields.tsx';

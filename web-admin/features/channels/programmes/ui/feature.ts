@@ -1,5 +1,5 @@
-import { PLAN_MANAGERS } from '#appliance/business/channels/follow-up/model/roles.ts';
-import { SURVEY_VIEWERS } from '#appliance/business/channels/surveys/model/roles.ts';
+import { PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.ts';
+import { SURVEY_VIEWERS } from '#appliance/business/channels/programmes/after-contact/model/roles.ts';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { BROADCAST_MANAGERS, REMINDER_MANAGERS } from '../../campaigns/model/roles.ts';

@@ -1,7 +1,7 @@
 /** The coverage and completion of follow-up and the time to act on a worrying answer, as a section of the Outcomes page. */
 import { Card, Col, Flex, Row, Statistic } from 'antd';
 import type { ReactNode } from 'react';
-import type { OutcomeWeek } from '#appliance/business/channels/follow-up/schemas.ts';
+import type { OutcomeWeek } from '#appliance/business/channels/programmes/schemas.ts';
 import type { Days } from '#cluster/base/calendar.ts';
 import { MINUTE_MS } from '#cluster/base/durations.ts';
 import { percentText } from '#cluster/base/formats.ts';

@@ -1,12 +1,12 @@
 /** The patients of the plans, and each one's answers. */
 import { Card, Flex, Input, Select, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { isClinical } from '#appliance/business/channels/follow-up/model/plan.ts';
+import { isClinical } from '#appliance/business/channels/programmes/model/plan.ts';
 import type {
   ContactView,
   EnrolmentSummary,
   PlanView,
-} from '#appliance/business/channels/follow-up/schemas.ts';
+} from '#appliance/business/channels/programmes/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';

@@ -1,9 +1,9 @@
 /** A plan's draft in full, as a clinician reads it before the approval. */
 import { Button, Flex } from 'antd';
 import type { ReactNode } from 'react';
-import { isClinical, needsClinician, stepsOf } from '#appliance/business/channels/follow-up/model/plan.ts';
-import { PLAN_APPROVERS, PLAN_MANAGERS } from '#appliance/business/channels/follow-up/model/roles.ts';
-import type { Plan, PlanView } from '#appliance/business/channels/follow-up/schemas.ts';
+import { isClinical, needsClinician, stepsOf } from '#appliance/business/channels/programmes/model/plan.ts';
+import { PLAN_APPROVERS, PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.ts';
+import type { Plan, PlanView } from '#appliance/business/channels/programmes/schemas.ts';
 import { NO_VALUE } from '#cluster/base/formats.ts';
 import {
   choicesOf,

@@ -2,10 +2,10 @@
 import { Form } from 'antd';
 import type { ReactNode } from 'react';
 import { OBSTACLE_HINTS, type Obstacle } from '#appliance/business/channels/campaigns/model/obstacles.ts';
-import { mayOverlap } from '#appliance/business/channels/follow-up/model/decide-overlap.ts';
-import { isClinical, listObstacles } from '#appliance/business/channels/follow-up/model/plan.ts';
-import { followUpHints } from '#appliance/business/channels/follow-up/model/hints.ts';
-import type { Plan } from '#appliance/business/channels/follow-up/schemas.ts';
+import { mayOverlap } from '#appliance/business/channels/programmes/model/decide-overlap.ts';
+import { isClinical, listObstacles } from '#appliance/business/channels/programmes/model/plan.ts';
+import { followUpHints } from '#appliance/business/channels/programmes/model/hints.ts';
+import type { Plan } from '#appliance/business/channels/programmes/schemas.ts';
 import { isMapped, lacksClinics } from '#appliance/business/patients/access/model/clinic-scope.ts';
 import { fixText, useI18n } from '#web-admin/ui/i18n.tsx';
 import { getInstalled } from '#web-admin/ui/installed-features.ts';

@@ -1,11 +1,11 @@
 /** The form of a programme: who, when, what and how. A survey after a call or chat is saved with the survey settings. */
 import { Form, Row } from 'antd';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { FOLLOW_UP_CHANNELS, PLAN_TRIGGERS } from '#appliance/business/channels/follow-up/model/codes.ts';
-import { isClinical, needsClinician, stepsOf } from '#appliance/business/channels/follow-up/model/plan.ts';
-import { manages } from '#appliance/business/channels/follow-up/model/roles.ts';
-import type { Plan } from '#appliance/business/channels/follow-up/schemas.ts';
-import type { SurveySettingsView } from '#appliance/business/channels/surveys/schemas.ts';
+import { FOLLOW_UP_CHANNELS, PLAN_TRIGGERS } from '#appliance/business/channels/programmes/model/codes.ts';
+import { isClinical, needsClinician, stepsOf } from '#appliance/business/channels/programmes/model/plan.ts';
+import { manages } from '#appliance/business/channels/programmes/model/roles.ts';
+import type { Plan } from '#appliance/business/channels/programmes/schemas.ts';
+import type { SurveySettingsView } from '#appliance/business/channels/programmes/after-contact/schemas.ts';
 import { kindOf } from '#cluster/rules/questionnaires/model/questionnaire.ts';
 import type { Question } from '#cluster/schema/questionnaire.ts';
 import { SURVEY_CHANNELS } from '#cluster/schema/survey-types.ts';

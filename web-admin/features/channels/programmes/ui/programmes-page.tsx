@@ -4,12 +4,15 @@ import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { OBSTACLE_HINTS } from '#appliance/business/channels/campaigns/model/obstacles.ts';
-import { isClinical, needsClinician } from '#appliance/business/channels/follow-up/model/plan.ts';
-import { PLAN_MANAGERS } from '#appliance/business/channels/follow-up/model/roles.ts';
-import type { PlanView } from '#appliance/business/channels/follow-up/schemas.ts';
+import { isClinical, needsClinician } from '#appliance/business/channels/programmes/model/plan.ts';
+import { PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.ts';
+import type { PlanView } from '#appliance/business/channels/programmes/schemas.ts';
 import { SURVEY_PREFIX } from '#appliance/business/channels/programmes/model/figures.ts';
-import { RESULT_READERS, SURVEY_VIEWERS } from '#appliance/business/channels/surveys/model/roles.ts';
-import type { SurveySettingsView } from '#appliance/business/channels/surveys/schemas.ts';
+import {
+  RESULT_READERS,
+  SURVEY_VIEWERS,
+} from '#appliance/business/channels/programmes/after-contact/model/roles.ts';
+import type { SurveySettingsView } from '#appliance/business/channels/programmes/after-contact/schemas.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';

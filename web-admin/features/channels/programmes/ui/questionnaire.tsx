@@ -1,7 +1,7 @@
 /** Takes the patient of an agent's task through the questionnaire. */
 import { Button, Form, Row } from 'antd';
 import type { ReactNode } from 'react';
-import type { FollowUpTask } from '#cluster/contracts/follow-up.ts';
+import type { FollowUpTask } from '#cluster/contracts/programmes.ts';
 import {
   choicesOf,
   kindOf,

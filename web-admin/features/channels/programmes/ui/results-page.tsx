@@ -2,8 +2,8 @@
 import { Button, Card, Flex, Segmented, Select, Statistic } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
-import { isClinical } from '#appliance/business/channels/follow-up/model/plan.ts';
-import { PLAN_MANAGERS } from '#appliance/business/channels/follow-up/model/roles.ts';
+import { isClinical } from '#appliance/business/channels/programmes/model/plan.ts';
+import { PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.ts';
 import {
   ANSWERS_MIN,
   SURVEY_PREFIX,
@@ -15,8 +15,8 @@ import type {
   Remark,
   ResultDays,
   Results,
-} from '#appliance/business/channels/programmes/schemas.ts';
-import { RESULT_READERS } from '#appliance/business/channels/surveys/model/roles.ts';
+} from '#appliance/business/channels/programmes/results/schemas.ts';
+import { RESULT_READERS } from '#appliance/business/channels/programmes/after-contact/model/roles.ts';
 import { lastDays } from '#cluster/base/calendar.ts';
 import { NO_VALUE, numberText, percentText } from '#cluster/base/formats.ts';
 import { sum } from '#cluster/base/lists.ts';

@@ -2,10 +2,10 @@
 import { Card, Form, Row } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
-import { FOLLOW_UP_SETTERS, PLAN_MANAGERS } from '#appliance/business/channels/follow-up/model/roles.ts';
-import type { FollowUpSettings } from '#appliance/business/channels/follow-up/schemas.ts';
-import { SURVEY_VIEWERS } from '#appliance/business/channels/surveys/model/roles.ts';
-import type { SurveySettingsView } from '#appliance/business/channels/surveys/schemas.ts';
+import { FOLLOW_UP_SETTERS, PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.ts';
+import type { FollowUpSettings } from '#appliance/business/channels/programmes/schemas.ts';
+import { SURVEY_VIEWERS } from '#appliance/business/channels/programmes/after-contact/model/roles.ts';
+import type { SurveySettingsView } from '#appliance/business/channels/programmes/after-contact/schemas.ts';
 import type { SurveySettings } from '#cluster/schema/surveys.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { callApi } from '#web-admin/ui/api.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { needsClinician } from '#appliance/business/channels/follow-up/model/plan.ts';
-import { PLAN_APPROVERS, PLAN_MANAGERS } from '#appliance/business/channels/follow-up/model/roles.ts';
+import { needsClinician } from '#appliance/business/channels/programmes/model/plan.ts';
+import { PLAN_APPROVERS, PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.ts';
 import { CLINIC_MAPPERS } from '#appliance/business/patients/access/model/roles.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';

@@ -1,6 +1,6 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { RESULT_READERS } from '#appliance/business/channels/surveys/model/roles.ts';
+import { RESULT_READERS } from '#appliance/business/channels/programmes/after-contact/model/roles.ts';
 
 export const surveys: UiFeature = {
   contactParts: [

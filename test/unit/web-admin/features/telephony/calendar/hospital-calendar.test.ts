@@ -1,4 +1,4 @@
-import { waitsForHoliday } from '#appliance/business/channels/follow-up/model/schedule.js';
+import { waitsForHoliday } from '#appliance/business/channels/programmes/model/schedule.js';
 import { forecastCalls } from '#appliance/business/workforce/staffing/model/calendar-forecast.js';
 import { addDays, listDays, utcDayOf, weekdayOf } from '#cluster/base/calendar.js';
 import { isDepartmentOpen } from '#cluster/base/hospital-calendar.js';

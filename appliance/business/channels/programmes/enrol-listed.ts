@@ -1,0 +1,76 @@
+/** Enrols the patients whom staff name, by their ID and name, in a programme that follows a list. */
+import { dayOf } from '#cluster/base/calendar.js';
+import { nowOf } from '#cluster/base/clock.js';
+import type { Handlers } from '#cluster/base/contract.js';
+import { badField } from '#cluster/base/request-errors.js';
+import type { FollowUpContract, ListVerdict } from '#cluster/contracts/programmes.js';
+import { LISTED } from '#cluster/store/store.js';
+import { Deadline } from '../../base/deadline.js';
+import { retryIfChanged } from '../../base/retry-if-changed.js';
+import { ENROLLING, planAdd, withPlan } from './enrol.js';
+import { isSampled } from './model/decide-enrolments.js';
+import { followUpHints } from './model/hints.js';
+import { judgeListed } from './model/judge-listed.js';
+import type { FollowUpParts } from './parts.js';
+import type { ListedPatient } from './schemas.js';
+import { readFollowUpSettings } from './settings.js';
+
+type Judged = readonly [ListVerdict, ref?: string];
+
+/** For all rows of one request. The panel waits 10 s. */
+const FETCH_MS = 6000;
+const EARLIER = `SELECT end_reason AS endReason, day = ? OR (ends_wall_ms > ? AND NOT is_final) AS isCurrent /* number */
+  FROM follow_up_enrolments WHERE patient_ref IN ${LISTED} AND +plan_id = ?`;
+/** Violates NOT NULL if another request has enrolled one of the patients meanwhile. */
+const ASSERT_NEW = `INSERT INTO follow_up_checks SELECT NULL, NULL, NULL FROM follow_up_enrolments
+  WHERE patient_ref IN ${LISTED} AND +plan_id = ? AND +day = ?`;
+
+/** An opt-out or a callee's report ends a new enrolment like any other, before its first invitation. */
+export function enrolListed(parts: FollowUpParts): Handlers<FollowUpContract>['enrolPatients'] {
+  const { store, his, patients, clock, timeZone } = parts;
+  const enrol: Handlers<FollowUpContract>['enrolPatients'] = async ({ planId, rows, isDryRun }) => {
+    const enrolling = (await store.read([ENROLLING])).map(withPlan).find((one) => one.planId === planId);
+    if (enrolling?.plan.trigger !== 'list')
+      throw badField('id', 'takes no list', followUpHints.listProgramme.en);
+    if (!(await patients.load())) return { verdicts: rows.map(() => 'unknown' as const), refs: [] };
+    const { plan } = enrolling;
+    const scope = await his.outreach.readScope({ departmentId: plan.department, clinics: 'all' });
+    const nowWallMs = nowOf(clock);
+    const day = dayOf(nowWallMs, timeZone);
+    const hasAllClinics = scope.includes(undefined);
+    const judgeIndexed = async ({ patientId, name }: ListedPatient): Promise<Judged> => {
+      const followed = await patients.find(his.outreach.keys.patientRef(patientId));
+      if (followed === undefined) return [judgeListed(name, undefined)];
+      const { ref, mergedRefs, patient, number } = followed;
+      const verdict = judgeListed(name, {
+        name: patient.name,
+        isInScope: hasAllClinics || (await patients.listClinics(followed)).some((one) => scope.includes(one)),
+        isDeceased: patient.isDeceased === true,
+        hasNumber: number !== '',
+        isSampled: isSampled(plan, planId, ref),
+        earlier: await store.read([EARLIER, day, nowWallMs, JSON.stringify([ref, ...mergedRefs]), planId]),
+      });
+      return verdict === 'add' ? [verdict, ref] : [verdict];
+    };
+    const deadline = new Deadline(clock, FETCH_MS);
+    // The index may lack the patient, or the correction that staff have just made in the HIS.
+    const judge = async (row: ListedPatient): Promise<Judged> => {
+      const known = await judgeIndexed(row);
+      if (known[0] !== 'unknown' && known[0] !== 'noNumber') return known;
+      const hasAnswered = await his.outreach.fetchPatient(row.patientId, deadline, !hasAllClinics);
+      return hasAnswered ? judgeIndexed(row) : ['hisSilent'];
+    };
+    const judged = await Promise.all(rows.map(judge));
+    const refs = isDryRun ? [] : judged.flatMap(([, ref]) => ref ?? []);
+    if (refs.length > 0) {
+      const settings = await readFollowUpSettings(parts);
+      const enrolment = { ...enrolling, day, endReason: null, endsWallMs: nowWallMs };
+      await store.write([
+        [ASSERT_NEW, JSON.stringify(refs), planId, day],
+        ...refs.flatMap((ref) => planAdd(parts, settings, ref, enrolment)),
+      ]);
+    }
+    return { verdicts: judged.map(([verdict]) => verdict), refs };
+  };
+  return (...request) => retryIfChanged(async () => enrol(...request));
+}
