@@ -1,5 +1,5 @@
 /**
- * Texts in both languages, by key. UI texts and validation hints are declared in this form (ADR 107). Pure.
+ * Texts in both languages, by key. UI texts and validation hints are declared in this form (ADR 73). Pure.
  *
  * A hint must fit where only a string does: in a schema's `description`, and in the `fix` that another process or an older
  * release passes on. So its key and values follow its sentence: `Enter 1 to 5. [hint:request.range?min=1&max=5]`. The API sends

@@ -1,4 +1,4 @@
-/** The host service's methods that give the machines of a location new addresses (ADR 129). They are part of host.ts. */
+/** The host service's methods that give the machines of a location new addresses (ADR 118). They are part of host.ts. */
 import { method, type ParamsOf } from '../base/contract.js';
 import { array, integer, object, optional, text } from '../base/params.js';
 

@@ -1,5 +1,5 @@
 /**
- * Encodes and decodes compact segments with Debian's libopus (ADR 101). Each segment starts from a fresh state, so it
+ * Encodes and decodes compact segments with Debian's libopus (ADR 50). Each segment starts from a fresh state, so it
  * can be played alone and holds nothing of its neighbours. Importing this module throws if the library is missing.
  */
 import { CHANNELS, readOggOpus, SAMPLE_RATE, writeOggOpus } from './ogg-opus.js';

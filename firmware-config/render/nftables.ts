@@ -167,7 +167,7 @@ function mediaChain(networks: readonly string[]): string[] {
     ...flowSet('media-senders', ENDPOINT),
     // It has room for every port of both service addresses, so that a sweep cannot fill it.
     ...flowSet('media-ports', ENDPOINT, 2 * 65_536),
-    '  # rtpengine never reads a port again once 250 packets have waited there (ADR 36). A phone sends at most 100 a second.',
+    '  # rtpengine never reads a port again once 250 packets have waited there (ADR 12). A phone sends at most 100 a second.',
     "  # The limit for each sender comes first, so that one host cannot use up a call's share.",
     '  chain media-rate {',
     '    meta length > 1500 drop',

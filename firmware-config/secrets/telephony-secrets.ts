@@ -120,7 +120,7 @@ function makeSharedKey({ sharedSecret }: Shared, purpose: string): Buffer {
   return createHmac('sha256', Buffer.from(sharedSecret, 'hex')).update(`wardline ${purpose}`).digest();
 }
 
-/** Derives a key that by itself admits no other machine, and so stays when a machine is revoked (ADR 166). */
+/** Derives a key that by itself admits no other machine, and so stays when a machine is revoked (ADR 61). */
 function makeLocalKey({ sharedSecret, localSecret = sharedSecret }: Shared, purpose: string): Buffer {
   return makeSharedKey({ sharedSecret: localSecret }, purpose);
 }

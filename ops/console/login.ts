@@ -1,4 +1,4 @@
-/** The console's login. It needs none of Wardline's services (ADR 117). */
+/** The console's login. It needs none of Wardline's services (ADR 116). */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Terminal } from './terminal.js';
 

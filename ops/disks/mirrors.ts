@@ -1,4 +1,4 @@
-/** Repairs and enlarges the mirrors of a running appliance (ADR 141). */
+/** Repairs and enlarges the mirrors of a running appliance (ADR 115). */
 import { isDeepStrictEqual } from 'node:util';
 import type { ArrayStatus } from '#cluster/contracts/hardware.js';
 import { addBootEntry, partitionOf } from '../installer/arrays.js';

@@ -1,4 +1,4 @@
-/** A further mirrored and encrypted pair of disks, and the move of the recordings to it (ADR 141). */
+/** A further mirrored and encrypted pair of disks, and the move of the recordings to it (ADR 115). */
 import { randomBytes, randomUUID } from 'node:crypto';
 import { dataPath } from '#firmware-config/paths/data-folders.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';

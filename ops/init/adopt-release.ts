@@ -1,5 +1,5 @@
 /**
- * Gives a joining machine the site's release (ADR 130). The link to the active release moves last, so after any
+ * Gives a joining machine the site's release (ADR 62). The link to the active release moves last, so after any
  * interruption the machine's own release starts again and repeats what is left.
  */
 import { appendFile, rm, stat } from 'node:fs/promises';

@@ -1,6 +1,6 @@
 /**
  * The contracts of the setup service, which the wizard, the `wardline` command and the console screen use. These stay
- * open while a joining machine changes its release, so a later release may only add to the contracts (ADR 130).
+ * open while a joining machine changes its release, so a later release may only add to the contracts (ADR 62).
  */
 import { method } from '#cluster/base/contract.js';
 import { anyValue, boolean, integer, text } from '#cluster/base/params.js';

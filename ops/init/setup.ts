@@ -16,7 +16,7 @@ import type { ReleaseProgress, SetupProblem, SetupResult, SetupStep, SetupView, 
 import type { Application, Membership, SetupMachine } from './machine-port.js';
 import { splitHint } from '#cluster/base/text-table.js';
 
-/** On a machine that joins, the site's release continues from what the release of the image has saved (ADR 130). */
+/** On a machine that joins, the site's release continues from what the release of the image has saved (ADR 62). */
 export interface Progress {
   readonly steps: readonly SetupStep[];
   /** Every step has had its turn, so a restart does not run the failed ones again. */

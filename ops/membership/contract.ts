@@ -58,7 +58,7 @@ const applicant = {
 
 /**
  * For a machine that has no certificate yet. A spare calls the first three methods with the release of its image, which
- * may be years older or newer than the site's, so they must never change (ADR 130).
+ * may be years older or newer than the site's, so they must never change (ADR 62).
  */
 export const JOIN_CONTRACT = {
   identity: method({}).returns<SponsorIdentity>(),

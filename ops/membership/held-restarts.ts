@@ -1,5 +1,5 @@
 /**
- * The restarts that a removal has put off, because calls depend on those services (ADR 166). The files are on tmpfs,
+ * The restarts that a removal has put off, because calls depend on those services (ADR 61). The files are on tmpfs,
  * because a boot starts every service with the new config.
  */
 import { rm } from 'node:fs/promises';

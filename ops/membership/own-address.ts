@@ -1,4 +1,4 @@
-/** Gives this machine the address that the site config names, once the site has moved it (ADR 129). */
+/** Gives this machine the address that the site config names, once the site has moved it (ADR 118). */
 import { rm } from 'node:fs/promises';
 import { findFileText, replaceFile } from '#cluster/base/durable-file.js';
 import { findHostNetwork, withoutPrefix } from '#firmware-config/derive/network.js';

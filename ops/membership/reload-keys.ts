@@ -1,4 +1,4 @@
-/** Shuts a revoked machine out of the services that carry calls, without restarting them (ADR 166). */
+/** Shuts a revoked machine out of the services that carry calls, without restarting them (ADR 61). */
 import { readFile } from 'node:fs/promises';
 import type { Clock } from '#cluster/base/clock.js';
 import { socketClient } from '#cluster/base/contract.js';

@@ -1,5 +1,5 @@
 /**
- * Tries a machine's new address beside its present one (ADR 129). The address is a /32 with a routing table of its own, so
+ * Tries a machine's new address beside its present one (ADR 118). The address is a /32 with a routing table of its own, so
  * the traffic of the running services keeps its source address and its routes. Nothing is written to the disk.
  */
 import { once } from 'node:events';

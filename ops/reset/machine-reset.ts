@@ -1,5 +1,5 @@
 /**
- * Erases a machine's part in a site (ADR 117).
+ * Erases a machine's part in a site (ADR 116).
  *
  * The point of no return is one rename: the config folder becomes the marker of the reset. Before it, nothing is lost and
  * the node starts as usual. After it, no service can start, and wardline-reset.service erases the rest, if need be at

@@ -1,5 +1,5 @@
 /**
- * What the LUKS header holds for unlocking by TPM and Tang (ADR 145). firmware-config/image/tang/unlock.sh reads it in the
+ * What the LUKS header holds for unlocking by TPM and Tang (ADR 115). firmware-config/image/tang/unlock.sh reads it in the
  * initrd, so lists are separated by spaces. An upgrade does not replace that script: keep the format.
  */
 

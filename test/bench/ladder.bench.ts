@@ -42,7 +42,7 @@ const EMERGENCY = '01065129120';
 const DR_ADDRESS = '10.78.0.11';
 /**
  * Duration of a freeze: longer than ten calls need, and shorter than the node service waits before it restarts
- * rtpengine (ADR 36).
+ * rtpengine (ADR 12).
  */
 const STALL_MS = 4500;
 /** Below the 15 s after which the external line would answer instead of a seat. */

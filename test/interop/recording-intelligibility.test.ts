@@ -1,6 +1,6 @@
 /**
  * Compares what a speech recogniser understands of the same speech in G.711 and in Opus segments. `--clips FOLDER`
- * supplies recordings of people; without it, the voice of the prompts reads their texts. The figures are in ADR 101.
+ * supplies recordings of people; without it, the voice of the prompts reads their texts. The figures are in ADR 50.
  * A minute of speech takes about a minute of CPU, so many clips also need `--timeout`.
  */
 import { writeFileSync } from 'node:fs';

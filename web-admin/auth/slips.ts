@@ -1,5 +1,5 @@
 /**
- * Confirms a group of agents without check codes (ADR 140). A check code travels from the owner to the confirmer, and a slip
+ * Confirms a group of agents without check codes (ADR 71). A check code travels from the owner to the confirmer, and a slip
  * the other way: the confirmer hands each owner a secret, which counts as a vote when it arrives in that owner's account.
  */
 import { formatCode, normaliseCode } from '#cluster/base/base32.js';

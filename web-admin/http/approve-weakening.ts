@@ -1,4 +1,4 @@
-/** The second person for a change of the settings that weakens a patient's identity check (ADR 153). */
+/** The second person for a change of the settings that weakens a patient's identity check (ADR 139). */
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Problem } from '#cluster/schema/problems.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';

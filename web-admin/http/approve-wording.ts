@@ -1,4 +1,4 @@
-/** The second person for words or a link that a feature's settings put into the SMS of many recipients (ADR 100). */
+/** The second person for words or a link that a feature's settings put into the SMS of many recipients (ADR 71). */
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { withApproval } from '../auth/approvals.js';
 import type { RouteParts } from './route-registry.js';

@@ -1,5 +1,5 @@
 /**
- * The routes that the roles `agent` and `integration` open for a restricted account (ADR 100). Such an account may be held
+ * The routes that the roles `agent` and `integration` open for a restricted account (ADR 71). Such an account may be held
  * by the one person who created or reset it. A route belongs here only if it has no patient data, or only that of the call
  * or conversation that is at the account's seat now. Every other route, including any new one, is closed.
  */

@@ -1,5 +1,5 @@
 /**
- * Limits the callback requests that outsiders can put into the queue (ADR 122). Every dispatch step visits the whole
+ * Limits the callback requests that outsiders can put into the queue (ADR 91). Every dispatch step visits the whole
  * queue, so an unlimited number of them would stall call control. Each kind has a limit of its own, so that a flood of one
  * kind leaves room for the others.
  */

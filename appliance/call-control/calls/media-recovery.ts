@@ -513,7 +513,7 @@ export class MediaRecovery {
 
   /**
    * A connected call without audio takes priority over music, because after a node failure a hundred commands are
-   * queued for rtpengine (ADR 42).
+   * queued for rtpengine (ADR 16).
    */
   #replacementLeg({ legId }: Leg, rekeyId: string): MediaLeg {
     return { ...this.#call.mediaLeg(legId), mediaCallId: rekeyId, isReplacement: true };

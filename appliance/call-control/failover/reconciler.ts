@@ -133,7 +133,7 @@ export class Reconciler {
 
   #reportReplicas({ replicas, own }: RelaySessions): void {
     const { control, media } = this.#options;
-    // A partner's call that a takeover turned into a local session (ADR 42) still counts as a replica.
+    // A partner's call that a takeover turned into a local session (ADR 16) still counts as a replica.
     const held = [...replicas, ...own.filter((id) => !media.openCalls.has(id))];
     if (control.partner.isSynced) control.partner.send({ kind: 'replicas', mediaCallIds: held });
   }
@@ -145,7 +145,7 @@ export class Reconciler {
   }
 
   /**
-   * Turns sessions back into replicas, one at a time. A takeover makes rtpengine own all its replicas (ADR 42), so
+   * Turns sessions back into replicas, one at a time. A takeover makes rtpengine own all its replicas (ADR 16), so
    * those of calls that are still on a live partner would miss updates such as a new party. The calls of a failed
    * partner are left alone, because they are about to arrive with its other address. Never rejects.
    */
@@ -231,7 +231,7 @@ export class Reconciler {
       this.#reportReplicas(sessions);
       const repairs = findUnknown(this.#mismatches, sessions, media.openCalls);
       const found = await this.#drop(repairs);
-      // Some of these were replicas that a takeover turned into local sessions (ADR 42); they must be published again.
+      // Some of these were replicas that a takeover turned into local sessions (ADR 16); they must be published again.
       if (repairs.due.length > 0) control.partner.send({ kind: 'replicasWanted', mediaCallIds: repairs.due });
       return found;
     });

@@ -224,14 +224,14 @@ export class RtpengineMedia implements MediaPort {
     return this.#open;
   }
 
-  /** Equivalent to `rtpengine-ctl active`. Without it, a returning node would find no record of its calls (ADR 42). */
+  /** Equivalent to `rtpengine-ctl active`. Without it, a returning node would find no record of its calls (ADR 16). */
   async takeOver(): Promise<void> {
     await this.#runCli('active');
   }
 
   /**
    * Deletes the call and reloads it as a replica without waiting for the partner, because the call would be silent if
-   * the address moved here between the two steps (ADR 47).
+   * the address moved here between the two steps (ADR 16).
    */
   async giveBack(mediaCallId: string): Promise<boolean> {
     const { readReplica, log } = this.#options;

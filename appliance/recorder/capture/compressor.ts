@@ -1,5 +1,5 @@
 /**
- * The stage between cutting a segment and encrypting it, which replaces its A-law by Opus (ADR 101). The A-law is kept until
+ * The stage between cutting a segment and encrypting it, which replaces its A-law by Opus (ADR 50). The A-law is kept until
  * the encoder has answered, and is encrypted instead if the encoder is busy, late or broken, so no audio depends on it.
  * An encoder that begins to fall behind first changes to a faster mode.
  */

@@ -7,7 +7,7 @@ import type { StartEncoder } from './compressor.js';
 
 export const startOpusProcess: StartEncoder = ({ onEncoded, onFailed }) => {
   const child = fork(new URL('./opus-worker-main.js', import.meta.url), {
-    // A session of its own, because priorities may count only between sessions (ADR 46).
+    // A session of its own, because priorities may count only between sessions (ADR 25).
     detached: true,
     env: {},
     execArgv: ['--max-semi-space-size=1', '--v8-pool-size=1'],

@@ -1,6 +1,6 @@
 /**
  * Receives the RTP copies. They wait in the kernel until the recorder asks for them, and udp-batch.c then reads them
- * together, because node:dgram spends a system call, a buffer and a callback on each packet (ADR 102).
+ * together, because node:dgram spends a system call, a buffer and a callback on each packet (ADR 50).
  */
 import { closeSync } from 'node:fs';
 import { createRequire } from 'node:module';

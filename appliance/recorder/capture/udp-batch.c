@@ -1,5 +1,5 @@
 /*
- * A Node-API addon that reads all waiting datagrams of a UDP socket in one call (rtp-receiver.ts, ADR 102). It copies
+ * A Node-API addon that reads all waiting datagrams of a UDP socket in one call (rtp-receiver.ts, ADR 50). It copies
  * datagrams and never looks inside them. rolldown.config.mjs compiles it.
  */
 #define _GNU_SOURCE

@@ -1,5 +1,5 @@
 /**
- * Mounts one share where no other process sees it, gives up root, and serves its files to the panel (ADR 141).
+ * Mounts one share where no other process sees it, gives up root, and serves its files to the panel (ADR 115).
  *
  *     share.js SOCKET < the ShareMount as JSON
  */

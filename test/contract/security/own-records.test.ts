@@ -1,4 +1,4 @@
-/** A record is a patient's only if it repeats a key that identifies that patient (ADR 148). */
+/** A record is a patient's only if it repeats a key that identifies that patient (ADR 154). */
 import { decodeMessage } from '#appliance/business/base/hl7/charset.js';
 import { listenMllp } from '#appliance/business/base/hl7/mllp-server.js';
 import { saveReportRelease } from '#appliance/business/patients/access/index.js';

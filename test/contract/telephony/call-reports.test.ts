@@ -120,7 +120,7 @@ spec('the report of a real call', { deadlineMs: 60_000 }, (it, before) => {
       return all[call.caller.legId]!.packets + all[call.other.legId]!.packets;
     };
     meter.update(call);
-    // rtpengine gives up a port at which it keeps finding 50 packets (ADR 36), so each burst is smaller.
+    // rtpengine gives up a port at which it keeps finding 50 packets (ADR 12), so each burst is smaller.
     for (let burst = 0; burst < 55; burst += 1) {
       const wanted = (await count()) + 19;
       for (let packet = 0; packet < 10; packet += 1) {

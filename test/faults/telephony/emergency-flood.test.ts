@@ -1,6 +1,6 @@
 /**
  * A long flood of one-ring calls to the emergency number, from forged numbers, against a site with its usual timers
- * (ADR 122). The agents answer only the real callers.
+ * (ADR 91). The agents answer only the real callers.
  */
 import { CALLBACKS_MAX } from '#appliance/call-control/callbacks/callback-limits.js';
 import { openCarriers, staffSeat, withBenchBox } from '#test/support/box/bench-box.js';

@@ -1,4 +1,4 @@
-/** Tests that the partner takes over the address and the calls when a SIP engine cannot be restarted (ADR 37). */
+/** Tests that the partner takes over the address and the calls when a SIP engine cannot be restarted (ADR 84). */
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '#test/support/box/call-lab.js';
 import { clock, findHolders, makeTestBox } from '#test/support/box/test-box.js';
 import { assert, spec } from '#test/support/spec.js';

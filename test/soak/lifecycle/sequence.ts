@@ -36,7 +36,7 @@ const KIND_COUNT = 7;
 
 /**
  * The first entries of a young log say that A is the only voter. An empty A that has received just those must not
- * elect itself during the pause (ADR 126).
+ * elect itself during the pause (ADR 55).
  */
 export const OPENING: readonly Step[] = [
   { change: { kind: 'join', node: 'b' } },

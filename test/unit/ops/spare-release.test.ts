@@ -239,7 +239,7 @@ spec("a spare and the site's release", (it) => {
   });
 });
 
-// Spares on hospitals' shelves send and expect these values. If this fails, change the code and not the test (ADR 130).
+// Spares on hospitals' shelves send and expect these values. If this fails, change the code and not the test (ADR 62).
 spec('the join protocol of every image', (it) => {
   const claim = { secret: 'a'.repeat(32), pin: 'b'.repeat(32), publicKeys: mapKeys(() => 'key') };
 

@@ -19,7 +19,7 @@ import {
 
 const DESCRIPTION_MAX = 4000;
 const CUT = '\n……（有删节，请阅读完整会话 / Shortened; read the whole conversation）……\n';
-/** An agent's reply does not settle a suspicion, because it may be only a greeting (ADR 123). */
+/** An agent's reply does not settle a suspicion, because it may be only a greeting (ADR 93). */
 const IS_LEFT_OPEN = `state = 'ended' AND (${IS_UNRESOLVED} OR suspicion IN ('asked', 'hinted'))`;
 const UNDESCRIBED = `SELECT ${CONVERSATION_COLUMNS} FROM conversations
   WHERE state IN ('queued', 'active') AND emergency_wall_ms IS NOT NULL AND NOT EXISTS (SELECT 1 FROM emergencies e

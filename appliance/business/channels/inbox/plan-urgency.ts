@@ -50,7 +50,7 @@ const REMINDER: Readonly<Record<ConversationLanguage, string>> = {
   en: 'Please reply 1 if it is an emergency, or 2 if not. Without an answer, we treat it as one.',
 };
 
-/** These give a patient a way back from a denial that does not depend on being understood (ADR 123). */
+/** These give a patient a way back from a denial that does not depend on being understood (ADR 93). */
 export const DENIAL_REPLIES: Readonly<Record<'clear' | 'uphold', Record<ConversationLanguage, string>>> = {
   clear: {
     zh: '好的，按不紧急处理。如果选错了或情况加重，请随时回复1。',

@@ -1,5 +1,5 @@
 /**
- * Ties each answer of a HIS to its question, for every protocol (ADR 148). A service may ignore a parameter, or match an
+ * Ties each answer of a HIS to its question, for every protocol (ADR 154). A service may ignore a parameter, or match an
  * empty one with the records that have none. So no request leaves without a key, and a record counts only if it repeats one.
  */
 import { findResidentId } from '#cluster/base/written-text.js';

@@ -1,6 +1,6 @@
 /**
  * Finds the calls and callback requests that were handed off with an address, but that the partner has never had. During a
- * partition both nodes hold the address, and the one that keeps it does not read the other's live state again (ADR 45). Pure.
+ * partition both nodes hold the address, and the one that keeps it does not read the other's live state again (ADR 6). Pure.
  */
 import type { Callers } from '../../acd/model/callers.js';
 import type { CallState } from '../../calls/model/call-types.js';

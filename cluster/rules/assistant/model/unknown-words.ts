@@ -1,6 +1,6 @@
 /**
  * Notices that a request may be for another patient. No list has every name, pet name and kinship term, so this lists the
- * words that cannot mean a person, and treats any other as one that might (docs/adr/0121-unknown-words-put-the-patient-in-doubt.md).
+ * words that cannot mean a person, and treats any other as one that might (docs/adr/0111-one-dialogue-for-phone-and-chat.md).
  */
 import { findTerms } from '../../specialties/model/find-terms.js';
 import { readTokens, type Readings } from '../../triage/model/read-tokens.js';

@@ -140,7 +140,7 @@ export function isClaim(remark: CalleeRemark | undefined): remark is Claim {
 
 /**
  * Reads the reply to a yes-or-no question as its key.
- * @param isWrite A yes changes a record, so one syllable is not enough (ADR 169).
+ * @param isWrite A yes changes a record, so one syllable is not enough (ADR 111).
  */
 export function readYesOrNo(text: string, isWrite: boolean): typeof YES_KEY | typeof NO_KEY | undefined {
   const answer = readAnswer(spokenWords(text), { today: '' });

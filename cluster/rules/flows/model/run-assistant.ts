@@ -1,5 +1,5 @@
 /**
- * The telephone side of the assistant step (ADR 112): what to play, which key selects which choice, and what to repeat
+ * The telephone side of the assistant step (ADR 111): what to play, which key selects which choice, and what to repeat
  * after a takeover. The business process decides what is said. Pure.
  */
 import type { SpeechSegment } from '../../speech/model/speech-segment.js';

@@ -1,6 +1,6 @@
 /**
  * Receives the NOTIFY_SOCKET messages of supervised processes (sd_notify(3)). Node has no Unix datagram sockets, so
- * systemd-socket-activate opens one per service and dd reads it (ADR 4).
+ * systemd-socket-activate opens one per service and dd reads it (ADR 1).
  */
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';

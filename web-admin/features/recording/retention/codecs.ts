@@ -1,4 +1,4 @@
-/** The codec in which each retention class is recorded (ADR 101). The recorders follow it in the store. */
+/** The codec in which each retention class is recorded (ADR 50). The recorders follow it in the store. */
 import { nowOf } from '#cluster/base/clock.js';
 import { revisionOf } from '#cluster/base/sha256.js';
 import { codecsOf, planCodec, SELECT_CODECS, type RecordingCodecs } from '#cluster/store/recording-codecs.js';

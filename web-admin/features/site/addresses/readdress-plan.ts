@@ -1,5 +1,5 @@
 /**
- * The plan that gives the machines of a location new addresses (ADR 129). It needs no quorum. This node's panel restarts on
+ * The plan that gives the machines of a location new addresses (ADR 118). It needs no quorum. This node's panel restarts on
  * the way, perhaps at another address, and resumes it. Until the revision is written, a failure changes nothing. After
  * that, the machines move by themselves, and the plan only waits for them and for the store.
  */

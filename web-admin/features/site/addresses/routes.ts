@@ -1,4 +1,4 @@
-/** Routes that give the machines of a location new addresses (ADR 129). */
+/** Routes that give the machines of a location new addresses (ADR 118). */
 import { isDeepStrictEqual } from 'node:util';
 import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';

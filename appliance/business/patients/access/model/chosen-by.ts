@@ -1,4 +1,4 @@
-/** Decides who has chosen the patient of a contact (ADR 152). Pure. */
+/** Decides who has chosen the patient of a contact (ADR 95). Pure. */
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 

@@ -28,7 +28,7 @@ export function isChange(intent: Intent | undefined): intent is 'book' | 'move' 
   return intent === 'book' || intent === 'move' || intent === 'cancel';
 }
 
-/** Only a new booking may rely on its read-back naming the patient (ADR 121). */
+/** Only a new booking may rely on its read-back naming the patient (ADR 111). */
 export function mustAskPatient({ task, isPatientInDoubt, isDoubtSlight }: DialogueState): boolean {
   const isNamedNext = task?.intent === 'book' && task.patient?.name !== undefined && isDoubtSlight === true;
   return isPatientInDoubt === true && !isNamedNext;

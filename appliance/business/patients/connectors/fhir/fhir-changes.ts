@@ -1,4 +1,4 @@
-/** Asks a FHIR server for the patients, encounters and conditions that have changed (ADR 99). */
+/** Asks a FHIR server for the patients, encounters and conditions that have changed (ADR 154). */
 import { fieldsOf, type Fields } from '#cluster/base/json.js';
 import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import {

@@ -1,5 +1,5 @@
 /**
- * Keeps the encounters in the index current at a HIS that must be asked for its changes (ADR 99). Every serving node
+ * Keeps the encounters in the index current at a HIS that must be asked for its changes (ADR 154). Every serving node
  * polls, and a change that both have read is stored once.
  */
 import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';

@@ -1,7 +1,7 @@
 /**
  * Finds an alarm that names no symptom, as in 急得很，老人不舒服 or "dad is going downhill". The signs and cues need a
  * medical topic, and a frightened caller often gives none. Each list below is one ingredient of such a message, and
- * two ingredients in any wording and order have the caller asked. An alarm never escalates (ADR 123).
+ * two ingredients in any wording and order have the caller asked. An alarm never escalates (ADR 93).
  */
 import type { Clauses } from './clauses.js';
 import { ASKING_POINTS, type CueScore } from './cues.js';

@@ -11,7 +11,7 @@ const KINDS = [
   ['lost', 500, { reason: 'lost' }, 'number'],
 ] as const;
 
-spec('the limits of the callback queue (ADR 122)', (it) => {
+spec('the limits of the callback queue (ADR 91)', (it) => {
   for (const [kind, max, callback, trigger] of KINDS)
     it(`allow ${String(max)} of the kind ${kind}, which take no room from the other kinds`, () => {
       const listFull = (length: number) => {

@@ -70,7 +70,7 @@ export function confirm(dialogue: Dialogue, unconfirmed: Unconfirmed, world: Wor
   return askAgain({ ...dialogue, unconfirmed, dictated: undefined, misses: 0 }, world);
 }
 
-/** A reply that leads nowhere was probably misheard, so it leads to keys (ADR 164). */
+/** A reply that leads nowhere was probably misheard, so it leads to keys (ADR 111). */
 export function miss(dialogue: Dialogue, { kind }: CalleeInput, world: World): Move {
   const misses = dialogue.misses + 1;
   // An answer that may be an emergency is asked about once more, and not at all after silence.

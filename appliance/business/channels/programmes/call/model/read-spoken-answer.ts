@@ -44,7 +44,7 @@ export function keyedChoices(question: Question): readonly Choice[] {
   return kindOf(question) === 'yesNo' ? choices.toReversed() : choices;
 }
 
-/** Returns the replies for the recogniser to favour. A favoured yes would be heard in any word (ADR 164). */
+/** Returns the replies for the recogniser to favour. A favoured yes would be heard in any word (ADR 111). */
 export function listExpected(question: Question): readonly string[] {
   const labels = kindOf(question) === 'yesNo' ? [] : choicesOf(question).map(({ texts }) => texts.zh);
   return labels

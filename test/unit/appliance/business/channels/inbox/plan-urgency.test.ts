@@ -1,4 +1,4 @@
-/** The rules are those of ADR 123, and of "Emergencies" in docs/agent/conversations.md. */
+/** The rules are those of ADR 93, and of "Emergencies" in docs/agent/conversations.md. */
 import {
   planAddMessage,
   planOpenConversation,
