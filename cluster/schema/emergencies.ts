@@ -23,20 +23,20 @@ export type EmergencyReason = (typeof EMERGENCY_REASONS)[number];
 /** The outcomes that a user can choose. */
 export const STAFF_OUTCOMES = ['helped', 'referred', 'unreachable', 'notEmergency', 'nuisance'] as const;
 
-/** What the agent who has had an emergency call can say about it, with the disposition code for each (ADR 157). */
-const WORD_CODES = { helped: '991', notEmergency: '992', nuisance: '993' } as const;
-export type AgentWord = keyof typeof WORD_CODES;
+/** The outcomes that an agent can give an emergency call from the desk phone, with the disposition code of each (ADR 157). */
+const OUTCOME_CODES = { helped: '991', notEmergency: '992', nuisance: '993' } as const;
+export type AgentOutcome = keyof typeof OUTCOME_CODES;
 
-export function isAgentWord(outcome: string): outcome is AgentWord {
-  return Object.hasOwn(WORD_CODES, outcome);
+export function isAgentOutcome(outcome: string): outcome is AgentOutcome {
+  return Object.hasOwn(OUTCOME_CODES, outcome);
 }
 
-/** A code that the hospital has put in its own list keeps the meaning that it has there. */
-export function listWordCodes(
+/** Lists the outcomes' codes, except those that the hospital already uses for dispositions of its own. */
+export function listOutcomeCodes(
   dispositions: readonly { readonly code: string }[],
-): readonly { readonly word: AgentWord; readonly code: string }[] {
-  return Object.entries(WORD_CODES).flatMap(([word, code]) =>
-    isAgentWord(word) && dispositions.every((own) => own.code !== code) ? { word, code } : [],
+): readonly { readonly outcome: AgentOutcome; readonly code: string }[] {
+  return Object.entries(OUTCOME_CODES).flatMap(([outcome, code]) =>
+    isAgentOutcome(outcome) && dispositions.every((own) => own.code !== code) ? { outcome, code } : [],
   );
 }
 
@@ -90,7 +90,7 @@ export interface EmergencyReport<Entry = EncryptedEmergency> {
   readonly entry: Entry;
   readonly closing?: Omit<EmergencyClosing, 'note'> | undefined;
   /**
-   * The start of a call that has had a conversation or an agent's word. That also applies to the entries of the calls from
+   * The start of a call that has had a conversation or an outcome from an agent. That also applies to the entries of the calls from
    * this number which had ended by then.
    */
   readonly talkWallMs?: number | undefined;

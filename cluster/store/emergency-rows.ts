@@ -1,6 +1,6 @@
 /** Plans the writes to the list of emergencies, for call control and for the business services. Pure. */
 import {
-  isAgentWord,
+  isAgentOutcome,
   type EmergencyClosing,
   type EmergencyReport,
   type EncryptedEmergency,
@@ -147,13 +147,13 @@ export function planEmergencyReport({ entry, closing, talkWallMs }: EmergencyRep
     const earlier = [phoneHash, Math.floor(talkWallMs), Math.ceil(talkWallMs)];
     statements.push([NOTE_TALK, id, Math.floor(talkWallMs), ...earlier]);
     // An entry that a user has taken is that user's to close. That is also how an agent says that it is another patient's.
-    if (closing !== undefined && isAgentWord(closing.outcome))
+    if (closing !== undefined && isAgentOutcome(closing.outcome))
       statements.push(planCloseWhere(closing, [`owner IS NULL AND ${IS_EARLIER}`, ...earlier]));
   }
   if (closing !== undefined) {
     const latestWallMs = Math.max(closing.wallMs, entry.wallMs);
-    // The agent's word during wrap-up replaces what Wardline has concluded from the hang-up.
-    if (isAgentWord(closing.outcome)) statements.push([GIVE_WAY, id, latestWallMs]);
+    // The outcome that the agent enters during wrap-up replaces what Wardline has concluded from the hang-up.
+    if (isAgentOutcome(closing.outcome)) statements.push([GIVE_WAY, id, latestWallMs]);
     statements.push(planCloseWhere(closing, ['id = ? AND created_wall_ms <= ?', id, latestWallMs]));
     // The number may be withheld, which only an emergency overrides (ADR 38).
     if (closing.outcome === 'withdrawn') statements.push([ERASE_NUMBER, id]);

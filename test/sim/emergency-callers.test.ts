@@ -1,6 +1,6 @@
 /**
  * Follows one caller through calls and callbacks, with ordinary behaviour: redials, wrong numbers, mailboxes, hold, any cause
- * code and forwarding loops, with and without the agent's word. It checks both sides: no emergency is dropped, and nobody is pestered.
+ * code and forwarding loops, with and without an outcome from the agent. It checks both sides: no emergency is dropped, and nobody is pestered.
  */
 import type { Rng } from '#cluster/base/rng.js';
 import { encryptEmergency, planEmergencyReport } from '#cluster/store/emergency-rows.js';
@@ -37,7 +37,7 @@ function drawContact(rng: Rng) {
     talkMs: rng.pick([300, 5000, 5000, 12_000]),
     isHeld: rng.fraction() < 0.15,
     cause: rng.pick([16, 16, 31, rng.integer(1, 127)]),
-    word: rng.fraction() < 0.2 ? rng.pick(['#1', '#2', '##', '991', '992', '993']) : '',
+    outcomeKeys: rng.fraction() < 0.2 ? rng.pick(['#1', '#2', '##', '991', '992', '993']) : '',
   };
 }
 type Contact = ReturnType<typeof drawContact>;
@@ -53,8 +53,8 @@ interface Owed {
   readonly nuisances?: number;
 }
 
-function expectAfter({ isAnswered, talkMs, isHeld, cause, word }: Contact, before?: Owed): Owed {
-  if (isAnswered && word !== '') return { callbacks: 0, entry: 'closed', earlier: 'closed' };
+function expectAfter({ isAnswered, talkMs, isHeld, cause, outcomeKeys }: Contact, before?: Owed): Owed {
+  if (isAnswered && outcomeKeys !== '') return { callbacks: 0, entry: 'closed', earlier: 'closed' };
   const hasTalked = isAnswered && talkMs >= (before === undefined ? 5000 : 12_000);
   const isCut = isHeld || cause !== 16;
   if (before === undefined) {
@@ -71,12 +71,12 @@ function expectSpared(before: Owed): Owed {
 }
 
 async function talk(site: NightShift, agent: ModelLeg, patient: ModelLeg, contact: Contact): Promise<void> {
-  const { talkMs, isHeld, cause, word } = contact;
+  const { talkMs, isHeld, cause, outcomeKeys } = contact;
   await site.clock.advance(talkMs);
   if (isHeld) await site.hold(agent);
-  if (word.startsWith('#')) await site.press(agent, word);
+  if (outcomeKeys.startsWith('#')) await site.press(agent, outcomeKeys);
   await site.bye(patient, `Q.850;cause=${String(cause)}`);
-  if (word.startsWith('9')) await site.enterCode(word);
+  if (outcomeKeys.startsWith('9')) await site.enterCode(outcomeKeys);
 }
 
 async function callIn(site: NightShift, contact: Contact): Promise<void> {
@@ -138,7 +138,7 @@ async function play(rng: Rng, store: StorePort): Promise<string | undefined> {
     await (dials ? callIn(site, contact) : callBack(site, contact)).catch((cause: unknown) => {
       throw new Error(`${String(cause)} in ${JSON.stringify(story)}`);
     });
-    const isNuisance = dials && contact.isAnswered && ['##', '993'].includes(contact.word);
+    const isNuisance = dials && contact.isAnswered && ['##', '993'].includes(contact.outcomeKeys);
     const spared = isNuisance ? owed : undefined;
     const nuisances = dials ? 0 : (owed?.nuisances ?? 0);
     owed = spared ? expectSpared(spared) : { ...expectAfter(contact, dials ? undefined : owed), nuisances };
@@ -147,7 +147,7 @@ async function play(rng: Rng, store: StorePort): Promise<string | undefined> {
     const all = rows.filter((one) => one !== 'question');
     const entries = all.slice(0, all.length - (owed.nuisances ?? 0));
     // A code comes after the hang-up, when the conversation has already lowered the earlier alarms.
-    if (spared && contact.word === '993' && contact.talkMs >= 5000 && owed.entry === 'critical')
+    if (spared && contact.outcomeKeys === '993' && contact.talkMs >= 5000 && owed.entry === 'critical')
       owed = { ...owed, entry: 'toDo' };
     const worstEarlier = Math.max(0, ...entries.slice(0, -1).map((one) => ranks.indexOf(one)));
     const waiting = site.callbacks.filter(({ isGivenUp }) => isGivenUp !== true).length;

@@ -34,7 +34,7 @@ export interface PhoneRequestsOptions {
   readonly triggers: Pick<Triggers, 'hotKey'>;
   /** Executes a recording command on the seat's call and returns the prompt. */
   readonly commandRecording: (seatId: string, command: 'record' | 'pauseRecording') => string;
-  /** Applies a disposition code that is a word about an emergency, and returns the prompt; undefined for any other code. */
+  /** Applies the disposition code of an emergency's outcome, and returns the prompt; undefined for any other code. */
   readonly enterWordCode: (seatId: string, code: string) => string | undefined;
   readonly phoneControl: () => {
     execute(seatId: string, command: PhoneCommand): string;

@@ -51,7 +51,7 @@ export interface AdminControl {
   readonly keyTest: Pick<KeyTest, 'run' | 'say'>;
   readonly lines: Pick<TrunkCapacity, 'fullSinceWallMs' | 'inUse'>;
   readonly load: Pick<OverloadControl, 'isOverloaded'>;
-  readonly ownCalls: Pick<OwnCalls, 'alarms'>;
+  readonly ownCalls: Pick<OwnCalls, 'loops'>;
   readonly partner: Pick<Partner, 'status'>;
   readonly phones: Pick<PhoneRequests, 'command' | 'refused'>;
   readonly queue: Pick<AcdBridge, 'waiting'>;

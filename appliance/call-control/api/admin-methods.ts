@@ -223,7 +223,7 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
       ...control.callbacks.alarms,
       ...control.recording.alarms,
       ...control.ties.alarms,
-      ...control.ownCalls.alarms,
+      ...control.ownCalls.loops.alarms,
       ...deviceAlarms(parts),
       ...control.conferences.alarms,
       ...flowAlarms(parts),

@@ -85,7 +85,7 @@ export class CallbackCalls {
 
   /** Requests a callback if the call was dropped or is an unanswered emergency. */
   onCallerGone(state: CallState, { cause, isLost, isElsewhere = false }: LegEnded): void {
-    // The word is the outcome, and an emergency's callback counts against the attempts of its request.
+    // An outcome from the agent settles the emergency, and an emergency's callback counts against the attempts of its request.
     if (isUrgent(state) && (state.word !== undefined || state.callback?.queuePosition.trigger !== undefined))
       return;
     const isMissedEmergency = isUnansweredEmergency(state) && !isElsewhere && !isOfferedByOtherNode(state);

@@ -4,7 +4,7 @@
  */
 import type { Clock } from '#cluster/base/clock.js';
 import type { AuditEntry } from '#cluster/contracts/audit.js';
-import { isAgentWord, listWordCodes, type AgentWord } from '#cluster/schema/emergencies.js';
+import { isAgentOutcome, listOutcomeCodes, type AgentOutcome } from '#cluster/schema/emergencies.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
 import type { Acd } from '../acd/acd.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
@@ -30,51 +30,51 @@ export interface EmergencyClosingOptions {
   readonly seats: Pick<SeatRegistry, 'agentOf' | 'findLastCallId'>;
   readonly triggers: Pick<Triggers, 'undo'>;
   readonly feed: Pick<EmergencyFeed, 'close' | 'findEnded'>;
-  /** Passes a word on to the node that has offered the call. */
-  readonly tellOrigin: (origin: CallOrigin, word: AgentWord) => void;
+  /** Sends the outcome to the node that offered the call through a tie trunk. */
+  readonly tellOrigin: (origin: CallOrigin, outcome: AgentOutcome) => void;
   readonly onAudit: (entry: AuditEntry) => void;
   /** Whether the call is being adopted and cannot be changed yet. */
   readonly isExpected: (callId: string) => boolean;
   readonly clock: Clock;
 }
 
-interface Word {
-  readonly kind: AgentWord;
-  /** Undefined if it was given at another node, which has audited it. */
+interface GivenOutcome {
+  readonly kind: AgentOutcome;
+  /** Undefined if the outcome was entered at another node, which has audited it. */
   readonly by?: Party;
 }
 
-/** The word of each key that follows a `#`. */
-const WORD_KEYS: Readonly<Record<string, AgentWord>> = {
+/** The outcome of each key that follows a `#`. */
+const OUTCOME_KEYS: Readonly<Record<string, AgentOutcome>> = {
   '1': 'helped',
   '2': 'notEmergency',
   '#': 'nuisance',
 };
 const SECOND_KEY_MS = 3000;
 /**
- * An agent may key a code such as `*15*991#` into the call instead of a second line, and then try `#1`. The code's `#` begins
- * no word, because it would make `##` of that and hang up on the patient.
+ * An agent may key a code such as `*15*991#` into the call instead of a second line, and then try `#1`. The code's final `#`
+ * must not count as the prefix, or the agent's next key would make `##` and hang up on the patient.
  */
-const WORD_START = /(?<!\*\d+\*\d+)#$/;
+const OUTCOME_PREFIX = /(?<!\*\d+\*\d+)#$/;
 const KEYS_KEPT = 16;
 
 export class EmergencyClosing {
   readonly #options: EmergencyClosingOptions;
-  /** The helper's latest keys since the last word, and the time of the last one. */
+  /** The helper's latest keys since the last outcome, and the time of the last one. */
   readonly #pressed = new WeakMap<CallSession, { readonly keys: string; readonly atMs: number }>();
-  /** For each seat, the emergencies that have rung there since it answered `lastCallId`. Two are enough to tell a doubt. */
+  /** For each seat, the emergencies that have rung there since it answered `lastCallId`. Two are enough to show that a code is ambiguous. */
   readonly #rung = new Map<string, { readonly lastCallId: string; readonly ids: readonly string[] }>();
-  #wordsAudited = 0;
+  #auditedCount = 0;
 
   constructor(options: EmergencyClosingOptions) {
     this.#options = options;
     options.events.on('dtmf', this.#onDigit.bind(this));
-    // A word can lapse while the call lasts, so the other node is told only at its end.
-    options.events.on('ended', ({ call: { callId, origin, word } }) => {
-      if (word === undefined || !isAgentWord(word.kind)) return;
-      if (word.kind === 'nuisance') options.callbacks.reinstate(callId);
+    // An outcome can lapse while the call lasts (see `isOutcomeOutdated`), so the other node is told only at its end.
+    options.events.on('ended', ({ call: { callId, origin, word: outcome } }) => {
+      if (outcome === undefined || !isAgentOutcome(outcome.kind)) return;
+      if (outcome.kind === 'nuisance') options.callbacks.reinstate(callId);
       else options.callbacks.forgetDisplaced(callId);
-      if (origin !== undefined) options.tellOrigin(origin, word.kind);
+      if (origin !== undefined) options.tellOrigin(origin, outcome.kind);
     });
     // A transferred emergency rings without the queue.
     options.events.on('stateChanged', ({ call }) => {
@@ -115,28 +115,28 @@ export class EmergencyClosing {
   /**
    * Applies a disposition code to the emergency that the seat has, or has had last. If another emergency has rung there since,
    * the code may mean either, and is refused.
-   * @returns The prompt for the agent, or undefined if the code is no word. After `noCall` the partner is asked.
+   * @returns The prompt for the agent, or undefined if the code is not that of an outcome. After `noCall`, the partner node is asked.
    */
   enterCode(seatId: string, code: string): 'dispositionOk' | 'noCall' | undefined {
     const { telephony, calls, seats, isExpected } = this.#options;
-    const kind = listWordCodes(telephony.dispositions).find((one) => one.code === code)?.word;
+    const kind = listOutcomeCodes(telephony.dispositions).find((entry) => entry.code === code)?.outcome;
     if (kind === undefined) return undefined;
-    const word = { kind, by: { kind: 'seat', seatId } } as const;
+    const outcome = { kind, by: { kind: 'seat', seatId } } as const;
     const lastCallId = seats.findLastCallId(seatId) ?? '';
     const current = [...calls.sessions.values()].find(({ state }) =>
       listHelperLegs(state).some((leg) => isAtSeat(leg, seatId)),
     );
     if (current === undefined && this.#hasOtherRung(seatId, lastCallId)) return 'noCall';
     const call = current ?? calls.sessions.get(lastCallId);
-    if (call === undefined) return this.#sayAfterCall(lastCallId, word) ? 'dispositionOk' : 'noCall';
-    if (!this.#hasSay(call.state, seatId) || isExpected(call.state.callId)) return 'noCall';
-    this.#say(call, word);
+    if (call === undefined) return this.#applyAfterCall(lastCallId, outcome) ? 'dispositionOk' : 'noCall';
+    if (!this.#mayGiveOutcome(call.state, seatId) || isExpected(call.state.callId)) return 'noCall';
+    this.#applyDuringCall(call, outcome);
     return 'dispositionOk';
   }
 
   /** @returns false if the call has not ended here yet, or is unknown. */
-  onWordOfOtherNode(callId: string, kind: AgentWord): boolean {
-    return !this.#options.calls.sessions.has(callId) && this.#sayAfterCall(callId, { kind });
+  onOutcomeFromOtherNode(callId: string, kind: AgentOutcome): boolean {
+    return !this.#options.calls.sessions.has(callId) && this.#applyAfterCall(callId, { kind });
   }
 
   #listRung(seatId: string, lastCallId: string): readonly string[] {
@@ -160,8 +160,11 @@ export class EmergencyClosing {
     return this.#listRung(seatId, lastCallId).some((id) => id !== ownId);
   }
 
-  /** The agent may have hung up on a caller who is now ringing again. Once a colleague has the caller, the word is the colleague's. */
-  #hasSay(call: CallState, seatId: string): boolean {
+  /**
+   * Returns whether this seat may record the call's outcome. It may also do so after hanging up on a caller who is now ringing
+   * again. After a transfer, only the receiving agent may.
+   */
+  #mayGiveOutcome(call: CallState, seatId: string): boolean {
     const [own, helpers] = [findEmergencyLeg(call), listHelperLegs(call)];
     const consultationCallId = call.transfer?.consultationCallId;
     if (helpers.length > 0) return helpers.some((leg) => isAtSeat(leg, seatId));
@@ -172,17 +175,17 @@ export class EmergencyClosing {
     );
   }
 
-  #say(call: CallSession, word: Word): void {
-    this.#audit(call.state.callId, word);
-    if (word.kind === 'nuisance' || findEmergencyLeg(call.state) === undefined) {
-      call.apply({ kind: 'emergencyClosed', word });
+  #applyDuringCall(call: CallSession, outcome: GivenOutcome): void {
+    this.#audit(call.state.callId, outcome);
+    if (outcome.kind === 'nuisance' || findEmergencyLeg(call.state) === undefined) {
+      call.apply({ kind: 'emergencyClosed', outcome });
       return;
     }
-    call.apply({ kind: 'wordGiven', word });
-    if (word.kind === 'notEmergency') this.#options.triggers.undo(call.state.callId);
+    call.apply({ kind: 'outcomeGiven', outcome });
+    if (outcome.kind === 'notEmergency') this.#options.triggers.undo(call.state.callId);
   }
 
-  #sayAfterCall(callId: string, word: Word): boolean {
+  #applyAfterCall(callId: string, outcome: GivenOutcome): boolean {
     const { acd, callbacks, feed, tellOrigin } = this.#options;
     const ended = feed.findEnded(callId);
     if (ended === undefined) return false;
@@ -192,26 +195,26 @@ export class EmergencyClosing {
     );
     const isOnTheLine = this.#listCalls(id).some(({ state }) => findEmergencyLeg(state) !== undefined);
     if (isAtPartner || isOnTheLine) return false;
-    // The first outcome stays, so the word must be reported before the end of a callback that is being dialled.
-    feed.close(ended, word);
+    // The list keeps the first outcome that it gets, so report this one before ending a callback that is being dialled.
+    feed.close(ended, outcome);
     this.#stop(id, false);
-    if (word.kind === 'nuisance') callbacks.reinstate(callId);
+    if (outcome.kind === 'nuisance') callbacks.reinstate(callId);
     callbacks.forgetDisplaced(id);
-    this.#audit(callId, word);
-    if (ended.origin !== undefined) tellOrigin(ended.origin, word.kind);
+    this.#audit(callId, outcome);
+    if (ended.origin !== undefined) tellOrigin(ended.origin, outcome.kind);
     return true;
   }
 
   /** An agent with only a desk phone has no account, so the entry names the seat and the agent. A doctor's mobile has a trunk. */
-  #audit(callId: string, { kind, by }: Word): void {
+  #audit(callId: string, { kind, by }: GivenOutcome): void {
     if (by === undefined) return;
     const { acd, seats, onAudit, clock } = this.#options;
     const [{ node }, wallMs] = [acd.state, Math.floor(clock.wallMs())];
     const who =
       by.kind === 'seat' ? { seat: by.seatId, agent: seats.agentOf(by.seatId) ?? '' } : { trunk: by.trunkId };
-    this.#wordsAudited += 1;
+    this.#auditedCount += 1;
     onAudit({
-      entryId: ['word', node, callId, wallMs, this.#wordsAudited].join('-'),
+      entryId: ['word', node, callId, wallMs, this.#auditedCount].join('-'),
       node,
       wallMs,
       actor: '',
@@ -236,10 +239,10 @@ export class EmergencyClosing {
     const nowMs = this.#options.clock.monotonicMs();
     const last = this.#pressed.get(session);
     const keys = last !== undefined && nowMs - last.atMs <= SECOND_KEY_MS ? last.keys : '';
-    const kind = WORD_START.test(keys) ? WORD_KEYS[digit] : undefined;
+    const kind = OUTCOME_PREFIX.test(keys) ? OUTCOME_KEYS[digit] : undefined;
     const kept = kind === undefined ? (keys + digit).slice(-KEYS_KEPT) : '';
     this.#pressed.set(session, { keys: kept, atMs: nowMs });
-    if (kind !== undefined) this.#say(session, { kind, by });
+    if (kind !== undefined) this.#applyDuringCall(session, { kind, by });
   }
 }
 
@@ -250,9 +253,9 @@ function isAtSeat({ party }: Leg, seatId: string): boolean {
 function closeCall(call: CallSession, endsCall: boolean): boolean {
   const { state } = call;
   if (state.name === 'ended' || !isUrgent(state)) return false;
-  const word = { kind: 'closed' } as const;
-  if (endsCall || findEmergencyLeg(state) === undefined) call.apply({ kind: 'emergencyClosed', word });
+  const outcome = { kind: 'closed' } as const;
+  if (endsCall || findEmergencyLeg(state) === undefined) call.apply({ kind: 'emergencyClosed', outcome });
   else if (findHelperLeg(state) === undefined) return false;
-  else call.apply({ kind: 'wordGiven', word });
+  else call.apply({ kind: 'outcomeGiven', outcome });
   return true;
 }

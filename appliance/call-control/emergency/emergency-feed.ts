@@ -7,7 +7,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import { every } from '#cluster/base/every.js';
 import {
   AGENT_OWNER,
-  isAgentWord,
+  isAgentOutcome,
   type EmergencyOutcome,
   type EmergencyReport,
   type NewEmergency,
@@ -61,8 +61,9 @@ function outcomeOf({ kind }: CallOutcome): EmergencyOutcome {
 
 /** Returns the outcome that closes the call's entry, if the call has ended with one or is no longer an emergency. */
 function findOutcome(call: CallState): CallOutcome | 'withdrawn' | undefined {
-  const { name, emergencyOutcome: outcome, word, callback, answeredWallMs } = call;
-  if (outcome === undefined) return name === 'ended' || isUrgent(call) ? undefined : (word ?? 'withdrawn');
+  const { name, emergencyOutcome: outcome, word: givenOutcome, callback, answeredWallMs } = call;
+  if (outcome === undefined)
+    return name === 'ended' || isUrgent(call) ? undefined : (givenOutcome ?? 'withdrawn');
   if (callback === undefined) return outcome;
   // Only the agent knows whether a callback has reached the patient or a mailbox.
   if (outcome.kind === 'conversation') return undefined;
@@ -125,7 +126,7 @@ export class EmergencyFeed {
     this.#options.report({ entry: { ...this.#describe(call), id, contactId: id, reason: 'possibleCopy' } });
   }
 
-  /** Returns what a word about an ended call applies to. After a takeover, the call is known from its waiting callback. */
+  /** Returns the emergency to which an outcome for an ended call applies. After a takeover, the call is known from its waiting callback. */
   findEnded(callId: string): EndedEmergency | undefined {
     const {
       callback,
@@ -140,9 +141,9 @@ export class EmergencyFeed {
   }
 
   /** @param ended From `findEnded`. */
-  close({ report, isCallback }: EndedEmergency, word: CallOutcome): void {
-    const covered = coversNumber(word, isCallback) ? report : { entry: report.entry };
-    this.#options.report({ ...covered, closing: this.#closingOf(word) });
+  close({ report, isCallback }: EndedEmergency, outcome: CallOutcome): void {
+    const covered = coversNumber(outcome, isCallback) ? report : { entry: report.entry };
+    this.#options.report({ ...covered, closing: this.#closingOf(outcome) });
   }
 
   #follow(call: CallState): void {
@@ -186,7 +187,7 @@ export class EmergencyFeed {
     if (outcome === 'withdrawn') return { closing: { outcome, wallMs } };
     const closing = outcome && this.#closingOf(outcome);
     if (outcome !== undefined && !coversNumber(outcome, call.callback !== undefined)) return { closing };
-    const hasTalk = isAgentWord(outcome?.kind ?? '') || (call.name === 'ended' && hasTalked(call, wallMs));
+    const hasTalk = isAgentOutcome(outcome?.kind ?? '') || (call.name === 'ended' && hasTalked(call, wallMs));
     return hasTalk ? { closing, talkWallMs: call.openedWallMs } : closing && { closing };
   }
 

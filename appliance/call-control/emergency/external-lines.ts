@@ -5,7 +5,7 @@ import { externalCallsMax } from '#firmware-config/derive/trunk-requests.js';
 import type { Acd } from '../acd/acd.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { TrunkSelector } from '../trunks/trunk-selector.js';
-import { decideLines, listLinesInUse } from './model/own-legs.js';
+import { decideLines, listLinesInUse } from './model/allocate-lines.js';
 import type { OwnCalls } from './own-calls.js';
 import type { OwnLegList } from './own-leg-list.js';
 
@@ -14,7 +14,7 @@ export interface ExternalLinesOptions {
   readonly acd: Pick<Acd, 'state'>;
   readonly calls: Pick<CallRegistry, 'sessions'>;
   readonly ownLegs: Pick<OwnLegList, 'all'>;
-  readonly ownCalls: Pick<OwnCalls, 'isExternalPaused'>;
+  readonly ownCalls: Pick<OwnCalls, 'loops'>;
   readonly trunkSelector: Pick<TrunkSelector, 'select'>;
   readonly clock: Clock;
 }
@@ -58,7 +58,7 @@ export class ExternalLines {
     const requests = Object.values(entries).flatMap(({ callId, emergency }) =>
       emergency?.isExternalRinging === true ? { callId, sinceWallMs: emergency.sinceWallMs } : [],
     );
-    const { dial, wait } = decideLines(ownCalls.isExternalPaused ? 0 : callsMax, inUse, requests);
+    const { dial, wait } = decideLines(ownCalls.loops.isExternalPaused ? 0 : callsMax, inUse, requests);
     this.#later?.cancel();
     if (dial.length + wait.length > 0)
       this.#later = clock.schedule(REVIEW_INTERVAL_MS, this.reviewSoon.bind(this));

@@ -3,7 +3,7 @@
  * sender has the site's secret. The header names no symptom, because a tie trunk falls back to UDP.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
-import type { AgentWord } from '#cluster/schema/emergencies.js';
+import type { AgentOutcome } from '#cluster/schema/emergencies.js';
 import type { Callback } from '../acd/model/queue-entry.js';
 import type { CallOrigin } from '../calls/model/call-types.js';
 
@@ -30,13 +30,14 @@ export interface OfferedCallback extends Pick<Callback, 'number' | 'trunkId' | '
 }
 
 /** What an agent has said about a call that the receiver had offered. */
-interface ReturnedWord {
+/** The outcome that an agent gave a call from another node. The nodes exchange it under the name `word`. */
+interface ReturnedOutcome {
   readonly kind: 'word';
   readonly callId: string;
-  readonly word: AgentWord;
+  readonly word: AgentOutcome;
 }
 
-type HandOver = OfferedCall | OfferedCallback | ReturnedWord;
+type HandOver = OfferedCall | OfferedCallback | ReturnedOutcome;
 
 function sign(key: Buffer, text: string): string {
   return createHmac('sha256', key).update(text).digest('base64url');

@@ -1,37 +1,38 @@
 /**
- * Recognises a call of Wardline's own that a forwarded number has sent back, on either node (ADR 159).
+ * A duty doctor forwards their mobile to the hospital, and an emergency then rings that mobile. The carrier delivers our own leg as a
+ * new emergency, which would ring the mobile again until no channel is left. This class examines each call from a trunk for such a
+ * loop, and shares what it finds with the partner node, because the copy can arrive at either node (ADR 159).
  *
- * Only a call that the carrier's headers identify is rejected, and only then is our leg ended. Anyone can forge a caller number,
- * and a ward or a family shares one, so any other call is routed and watched (possible-copies.ts).
+ * A call is rejected, and our leg ended, only if the carrier's headers identify it. Anyone can forge a caller number, and a ward or
+ * a family shares one, so every other call is routed, and watched by possible-copies.ts.
  */
 import type { Clock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { Log } from '#cluster/base/log.js';
-import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
 import type { LegOwner } from '../calls/leg-router.js';
 import type { IncomingCall, SignallingPort } from '../ports/signalling-port.js';
 import { isOwnCallerId } from '../routing/model/own-caller-id.js';
+import { LoopAlarms } from './loop-alarms.js';
 import {
-  CARRIER_MS,
-  isToExternal,
-  OUTSIDE_NUMBER,
   SETTLE_MS,
   weighEvidence,
-  type Echo,
   type Ending,
   type Evidence,
-  type OwnLeg,
-} from './model/own-legs.js';
+  type SuspectCaller,
+} from './model/copy-evidence.js';
+import { CARRIER_MS, isToExternal, OUTSIDE_NUMBER, type OwnLeg } from './model/own-legs.js';
 import type { OwnLegList } from './own-leg-list.js';
 import { PossibleCopies, type PossibleCopiesOptions } from './possible-copies.js';
 
+/** What one node has learnt about a leg. Both nodes apply it. */
 export interface OwnCallNews {
   /**
    * - looped: the carrier's headers say that the leg has come back.
    * - diverted: its number is forwarded to the hospital.
-   * - doubted: a call is attached to the leg of a test.
-   * - accepted: a person has taken the leg.
+   * - doubted: a call that may be the copy of a test call has arrived.
+   * - accepted: a person has answered the leg.
+   * - copied, echoed, late: a watched call has ended with the leg (see `Ending`).
    */
   readonly what: 'looped' | 'diverted' | 'doubted' | 'accepted' | Ending;
   readonly leg: OwnLeg;
@@ -53,63 +54,34 @@ export interface OwnCallsOptions extends Pick<
   readonly log: Log;
 }
 
-interface Loop {
-  readonly code: 'externalLoops' | 'externalMayLoop' | 'forwardLoops' | undefined;
-  readonly atMs: number;
-  /** The external number as it was configured, if this is that number. */
-  readonly external: string | undefined;
-  /** How many legs have come back according to the carrier's headers. */
-  readonly count: number;
-  /** When the last of them did. Weaker evidence must not renew a pause. */
-  readonly loopedAtMs: number | undefined;
-}
-
 /** RFC 3261 21.4.20. */
 export const LOOP_DETECTED = 482;
-/** The number may be forwarded only while it is busy or unanswered, so it is tried again. */
-const PAUSE_MS = 30_000;
-/** The most echoes and returned legs that are remembered. */
+/** How many suspect callers, and how many returned legs, are remembered. */
 const KEPT_MAX = 100;
-const SHOWN_DIGITS = 4;
 
 export class OwnCalls {
   readonly #options: OwnCallsOptions;
-  /** Keyed by the number that was dialled. */
-  readonly #loops = new Map<string, Loop>();
-  #echoes: readonly (Echo & { readonly atMs: number })[] = [];
-  /** The legs that have come back. Each explains one rejected call only. */
+  #suspects: readonly (SuspectCaller & { readonly atMs: number })[] = [];
+  /** The legs that have come back. A leg has one copy, so it justifies rejecting one call only. */
   #returnedIds: readonly string[] = [];
+  /** The test call of which a possible copy has arrived. */
   #doubtedLegId: string | undefined;
+  readonly loops: LoopAlarms;
   readonly copies: PossibleCopies;
 
   constructor(options: OwnCallsOptions) {
     this.#options = options;
+    this.loops = new LoopAlarms(options);
     this.copies = new PossibleCopies({
       ...options,
-      echoes: () => this.#listEchoes(),
+      listSuspects: () => this.#listSuspects(),
       onEnding: (what, leg, caller) => {
         this.tell({ what, leg, caller });
       },
     });
   }
 
-  /** A patient's number can be among them, so only the last digits are shown. */
-  get alarms(): readonly ServiceAlarm[] {
-    return [...this.#listLoops()].flatMap(([number, { code }]) =>
-      code === undefined ? [] : { code, detail: `…${number.slice(-SHOWN_DIGITS)}` },
-    );
-  }
-
-  /** The external number is paused only after the carrier's headers have shown a second loop. */
-  get isExternalPaused(): boolean {
-    const nowMs = this.#options.clock.monotonicMs();
-    return [...this.#listLoops().values()].some(
-      ({ external, count, loopedAtMs = -Infinity }) =>
-        external !== undefined && count > 1 && nowMs - loopedAtMs < PAUSE_MS,
-    );
-  }
-
-  /** Ends the alarm of a number that a person has answered. */
+  /** Call this whenever a leg of either node changes. It ends the alarm once a person has answered the external number. */
   onLegsChanged(): void {
     for (const leg of this.#options.ownLegs.all)
       if (leg.phase === 'connected' && isToExternal(leg)) this.onNews({ what: 'accepted', leg });
@@ -117,7 +89,7 @@ export class OwnCalls {
   }
 
   /**
-   * Examines a new call from a trunk.
+   * Examines a new call from a trunk, and rejects it with 482 if it is one of our legs.
    * @returns false if the call is to be routed.
    */
   rejects(incoming: IncomingCall): boolean {
@@ -140,48 +112,66 @@ export class OwnCalls {
     );
     if (leg?.purpose !== 'test') return false;
     this.tell({ what: 'doubted', leg });
-    // No patient has this number, so it need not ring a seat.
+    // Only our test call presents this number, so its copy need not ring a seat.
     if (caller !== OUTSIDE_NUMBER) return false;
     signalling.refuse(incoming.legId, LOOP_DETECTED);
     this.copies.onRejected(incoming.callId);
     return true;
   }
 
-  /** @param legId The leg of a test call that has just ended. A call that is attached to it gets the time to end too. */
+  /** Returns whether a test call that has just ended came back. If a possible copy has arrived, this waits for that to end too. */
   async hasReturned(legId: string): Promise<boolean> {
     if (this.#doubtedLegId === legId) await this.#options.clock.sleep(CARRIER_MS + 2 * SETTLE_MS);
     return this.#returnedIds.includes(legId);
   }
 
+  /** Applies the news on both nodes. */
   tell(news: OwnCallNews): void {
     this.#options.tellPartner(news);
     this.onNews(news);
   }
 
   onNews({ what, leg, caller = '' }: OwnCallNews): void {
-    const { ownLegs, legs, signalling, clock } = this.#options;
-    const { legId, number } = leg;
     if (what === 'accepted') {
-      for (const [one, { external }] of this.#loops) if (external !== undefined) this.#loops.delete(one);
-      this.#echoes = this.#echoes.filter((echo) => echo.number !== number);
-      this.copies.onAccepted(legId);
-    } else if (what === 'doubted') this.#doubtedLegId = legId;
-    else if (what !== 'late') this.#remember(what, leg);
-    if (what === 'echoed' || what === 'late') {
-      const isLate = what === 'late';
-      // A patient's number that was only passed on says nothing about the copies of another patient.
-      const rootId = isLate || caller === leg.caller ? leg.rootId : undefined;
-      const echo = { number, caller, rootId, isLate, atMs: clock.monotonicMs() };
-      this.#echoes = [...this.#echoes, echo].slice(-KEPT_MAX);
-    }
-    if (what === 'looped' || what === 'copied')
-      this.#returnedIds = [...this.#returnedIds, legId].slice(-KEPT_MAX);
-    if (what !== 'looped' || !ownLegs.local.some((one) => one.legId === legId && one.phase === 'ringing'))
+      this.loops.clearExternal();
+      this.#suspects = this.#suspects.filter(({ number }) => number !== leg.number);
+      this.copies.onAccepted(leg.legId);
       return;
+    }
+    if (what === 'doubted') {
+      this.#doubtedLegId = leg.legId;
+      return;
+    }
+    if (what !== 'late') {
+      this.#options.log.warn(
+        { call: leg.callId, leg: leg.legId, what },
+        'an outside number leads back to the hospital',
+      );
+      this.loops.record(what, leg);
+    }
+    if (what === 'echoed' || what === 'late') this.#suspect(caller, leg, what === 'late');
+    if (what === 'looped' || what === 'copied')
+      this.#returnedIds = [...this.#returnedIds, leg.legId].slice(-KEPT_MAX);
+    if (what === 'looped') this.#failIfRingingHere(leg.legId);
+  }
+
+  #suspect(caller: string, leg: OwnLeg, isLate: boolean): void {
+    // If the carrier only passed on this patient's number, that says nothing about the copies of another patient's call.
+    const rootId = isLate || caller === leg.caller ? leg.rootId : undefined;
+    const atMs = this.#options.clock.monotonicMs();
+    this.#suspects = [...this.#suspects, { number: leg.number, caller, rootId, isLate, atMs }].slice(
+      -KEPT_MAX,
+    );
+  }
+
+  #failIfRingingHere(legId: string): void {
+    const { ownLegs, legs, signalling } = this.#options;
+    if (!ownLegs.local.some((leg) => leg.legId === legId && leg.phase === 'ringing')) return;
     signalling.end(legId);
     legs.onLeg({ kind: 'failed', legId, status: LOOP_DETECTED });
   }
 
+  /** Returns a function that lists the legs for which the call has a given kind of evidence. */
   #weigh(incoming: IncomingCall, caller: string): (evidence: Evidence) => readonly OwnLeg[] {
     const { telephony, ownLegs, normalise } = this.#options;
     const { all } = ownLegs;
@@ -193,37 +183,12 @@ export class OwnCalls {
       isOwnCallerId: isOwnCallerId(telephony.trunks, caller),
       via: via.filter((number) => number !== normalise(dialled)),
     };
-    const echoes = this.#listEchoes();
-    return (evidence) => all.filter((leg) => weighEvidence(call, leg, echoes) === evidence);
+    const suspects = this.#listSuspects();
+    return (evidence) => all.filter((leg) => weighEvidence(call, leg, suspects) === evidence);
   }
 
-  #remember(what: 'looped' | 'diverted' | 'copied' | 'echoed', leg: OwnLeg): void {
-    const { telephony, clock, log } = this.#options;
-    const known = this.#listLoops().get(leg.number);
-    const isExternal = isToExternal(leg);
-    const certain = isExternal ? 'externalLoops' : 'forwardLoops';
-    const doubtful = known?.code ?? (isExternal ? 'externalMayLoop' : undefined);
-    const isDoubtful = what === 'echoed' || (what === 'copied' && leg.purpose === 'external');
-    log.warn({ call: leg.callId, leg: leg.legId, what }, 'an outside number leads back to the hospital');
-    this.#loops.set(leg.number, {
-      code: isDoubtful ? doubtful : certain,
-      atMs: clock.monotonicMs(),
-      external: isExternal ? telephony.emergencyExternal.number : undefined,
-      count: (known?.count ?? 0) + Number(what === 'looped'),
-      loopedAtMs: what === 'looped' ? clock.monotonicMs() : known?.loopedAtMs,
-    });
-  }
-
-  #listEchoes(): readonly Echo[] {
+  #listSuspects(): readonly SuspectCaller[] {
     const nowMs = this.#options.clock.monotonicMs();
-    return this.#echoes.filter(({ atMs }) => nowMs - atMs < DAY_MS);
-  }
-
-  #listLoops(): ReadonlyMap<string, Loop> {
-    const { telephony, clock } = this.#options;
-    const { number: configured } = telephony.emergencyExternal;
-    for (const [number, { atMs, external = configured }] of this.#loops)
-      if (clock.monotonicMs() - atMs >= DAY_MS || external !== configured) this.#loops.delete(number);
-    return this.#loops;
+    return this.#suspects.filter(({ atMs }) => nowMs - atMs < DAY_MS);
   }
 }

@@ -1,4 +1,8 @@
-/** Knows the outside legs that Wardline has dialled by itself, on both nodes. A number that an agent has dialled is not among them. */
+/**
+ * A leg that one node dials can come back to either node, and both nodes share the lines of the external emergency number. Each node
+ * therefore derives its own legs from its calls and publishes them, and this list holds those of both (ADR 159). A number that an
+ * agent has dialled is not among them.
+ */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
 import type { CallEvents } from '../calls/call-events.js';
@@ -19,13 +23,14 @@ export interface OwnLegListOptions {
   readonly clock: Clock;
 }
 
-type Described = Omit<OwnLeg, 'sinceWallMs'>;
+/** What a call's state says about a leg. The start time is added when the leg is first seen. */
+type LegFacts = Omit<OwnLeg, 'sinceWallMs'>;
 
 export class OwnLegList {
   readonly #options: OwnLegListOptions;
   /** Keyed by leg ID. */
   readonly #local = new Map<string, OwnLeg>();
-  #partners: readonly OwnLeg[] = [];
+  #partnerLegs: readonly OwnLeg[] = [];
   /** The `rootId` of each live call that may be a copy, keyed by call ID. */
   readonly rootIds = new Map<string, string>();
 
@@ -42,15 +47,15 @@ export class OwnLegList {
   }
 
   get all(): readonly OwnLeg[] {
-    return [...this.#local.values(), ...this.#partners];
+    return [...this.#local.values(), ...this.#partnerLegs];
   }
 
   onPartner(legs: readonly OwnLeg[]): void {
-    this.#partners = legs;
+    this.#partnerLegs = legs;
     this.#options.onChange();
   }
 
-  /** @param call A call that is not in the registry, and rings only the external number. Pass it as `ended` afterwards. */
+  /** Follows a test call, which is not in the call registry and so raises no events. Call this again with its ended state. */
   followTest(call: CallState): void {
     this.#follow(call, 'test');
   }
@@ -58,19 +63,19 @@ export class OwnLegList {
   #follow(call: CallState, purpose?: 'test'): void {
     const { clock } = this.#options;
     const hasEnded = call.name === 'ended';
-    const current = hasEnded ? [] : this.#describe(call);
+    const current = hasEnded ? [] : this.#listLegs(call);
     const before = this.local.filter(({ callId }) => callId === call.callId);
     const changed: OwnLeg[] = current.flatMap((leg) => {
       const known = this.#local.get(leg.legId);
       if (known?.phase === leg.phase) return [];
       return { sinceWallMs: clock.wallMs(), ...known, ...leg, ...(purpose && { purpose }) };
     });
-    for (const leg of before.filter((one) => current.every(({ legId }) => legId !== one.legId))) {
+    for (const leg of before.filter((known) => current.every(({ legId }) => legId !== known.legId))) {
       // A caller who has hung up may dial again at once, and must not be taken for a copy.
       const caller = hasEnded ? undefined : leg.caller;
       if (leg.phase === 'over' && caller === leg.caller) continue;
       changed.push({ ...leg, phase: 'over', caller });
-      if (leg.phase !== 'over') this.#forgetIn(leg.phase === 'connected' ? 0 : CARRIER_MS, leg.legId);
+      if (leg.phase !== 'over') this.#forgetAfter(leg.phase === 'connected' ? 0 : CARRIER_MS, leg.legId);
     }
     for (const leg of changed) this.#local.set(leg.legId, leg);
     if (changed.length > 0) this.#publish();
@@ -81,7 +86,7 @@ export class OwnLegList {
     this.#options.onChange();
   }
 
-  #forgetIn(delayMs: number, legId: string): void {
+  #forgetAfter(delayMs: number, legId: string): void {
     this.#options.clock.schedule(delayMs, () => {
       if (this.#local.get(legId)?.phase !== 'over') return;
       this.#local.delete(legId);
@@ -89,13 +94,13 @@ export class OwnLegList {
     });
   }
 
-  #describe(call: CallState): readonly Described[] {
+  #listLegs(call: CallState): readonly LegFacts[] {
     const { telephony, normalise } = this.#options;
     const { callId, ringing, other, joining } = call;
     const { number } = telephony.emergencyExternal;
     const isExternal = (dialled: string): boolean => normalise(dialled) === normalise(number);
     const rootId = this.rootIds.get(callId) ?? callId;
-    const connected = [other, joining?.leg, ...guestLegsOf(call)].flatMap((leg): Described[] => {
+    const connected = [other, joining?.leg, ...guestLegsOf(call)].flatMap((leg): LegFacts[] => {
       if (leg?.party.kind !== 'trunk') return [];
       const { legId } = leg;
       const known = isExternal(leg.party.number)
@@ -105,7 +110,7 @@ export class OwnLegList {
     });
     const { party } = call.caller;
     const caller = party.kind === 'trunk' ? normalise(party.number) : undefined;
-    const rung = Object.values(ringing).flatMap(({ legId, target }): Described[] => {
+    const ringingLegs = Object.values(ringing).flatMap(({ legId, target }): LegFacts[] => {
       if (target.kind === 'seat' || findTieNodeId(target) !== undefined) return [];
       const purpose = isExternal(target.number) ? 'external' : findPurpose(call);
       if (purpose === undefined) return [];
@@ -113,9 +118,10 @@ export class OwnLegList {
       const root = caller === undefined && call.callback !== undefined ? dialled : rootId;
       return [{ legId, callId, number: dialled, caller, purpose, phase: 'ringing', rootId: root }];
     });
-    return [...connected, ...rung];
+    return [...connected, ...ringingLegs];
   }
 
+  /** Returns the number that the carrier gets, which a redirect or the trunk's own emergency number may have replaced. */
   #findDialled({ number, trunkIds, redirect }: Extract<Target, { kind: 'trunk' }>): string {
     const { trunks, emergencyExternal } = this.#options.telephony;
     const trunk =

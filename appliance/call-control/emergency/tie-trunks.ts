@@ -9,7 +9,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { Log } from '#cluster/base/log.js';
 import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
-import type { AgentWord } from '#cluster/schema/emergencies.js';
+import type { AgentOutcome } from '#cluster/schema/emergencies.js';
 import type { SipEndpoint } from '#firmware-config/derive/site-nodes.js';
 import type { Acd } from '../acd/acd.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
@@ -46,8 +46,8 @@ export interface TieTrunksOptions {
   /** Whether this node is fenced or on standby. */
   readonly isOutOfService: () => boolean;
   readonly callbackCalls: Pick<CallbackCalls, 'inheritPosition'>;
-  /** Returns whether the word has been applied. */
-  readonly onWord: (callId: string, word: AgentWord) => boolean;
+  /** Returns whether the outcome has been applied. */
+  readonly onOutcome: (callId: string, outcome: AgentOutcome) => boolean;
   readonly signalling: Pick<SignallingPort, 'probe' | 'refuse'>;
   readonly clock: Clock;
   readonly log: Log;
@@ -58,10 +58,10 @@ const ASK_INTERVAL_MS = 1000;
 const ANSWER_LIFE_MS = 5000;
 /** The supervisor cancels the leg when it is no longer needed. */
 const RING_MS = 3_600_000;
-/** The reply of a node that has queued an offered callback, or applied a word. */
+/** The reply of a node that has queued an offered callback, or applied an outcome. */
 const TAKEN = 'taken';
-/** A word may overtake the end of its call, or meet a takeover. The callback has been made after these attempts. */
-const WORD_ATTEMPTS = 10;
+/** An outcome is sent again if it arrives before its call has ended, or during a takeover. After these attempts it is too late to stop the callback. */
+const OUTCOME_ATTEMPTS = 10;
 /** How long an emergency waits for an answer over TLS before the node is also asked over UDP. */
 const TLS_WAIT_MS = 1500;
 /** For this long, a node whose encrypted calls keep failing is called without encryption. */
@@ -172,25 +172,25 @@ export class TieTrunks {
   }
 
   /** Tells the node that has offered a call how it has ended. That node may have seen a broken line, and be about to call back. */
-  async sendWord({ callId, homeNodeId }: CallOrigin, word: AgentWord): Promise<void> {
+  async sendOutcome({ callId, homeNodeId }: CallOrigin, outcome: AgentOutcome): Promise<void> {
     const { signalling, key, clock, log } = this.#options;
-    const handOver = writeHandOver(key, { kind: 'word', callId, word });
-    for (let attempt = 0; attempt < WORD_ATTEMPTS; attempt += 1) {
+    const handOver = writeHandOver(key, { kind: 'word', callId, word: outcome });
+    for (let attempt = 0; attempt < OUTCOME_ATTEMPTS; attempt += 1) {
       // The header has no patient data, so it needs no alarm if TLS fails.
       const uri = this.#uriOf(homeNodeId, attempt % 2 === 0 ? 'tls' : 'udp');
       const pause = clock.sleep(ASK_INTERVAL_MS);
       if ((await signalling.probe(uri, { handOver })).nodeReply === TAKEN) return;
       await pause;
     }
-    log.warn({ call: callId, to: homeNodeId }, "the node that had the caller has not taken the agent's word");
+    log.warn({ call: callId, to: homeNodeId }, "the call's original node did not accept the agent's outcome");
   }
 
   /** Answers another node's OPTIONS. A pair that shares its seats answers only at its first address, to get each call once. */
   answerNode(user: string, localAddress: string, handOver?: string): string | undefined {
-    const { seats, acd, node, key, onWord } = this.#options;
+    const { seats, acd, node, key, onOutcome } = this.#options;
     if (user !== this.#user) return undefined;
     const told = readHandOver(key, handOver ?? '');
-    if (told?.kind === 'word') return onWord(told.callId, told.word) ? TAKEN : undefined;
+    if (told?.kind === 'word') return onOutcome(told.callId, told.word) ? TAKEN : undefined;
     this.#heardMs = this.#options.clock.monotonicMs();
     const [firstNodeId = node] = seats.nodes;
     const homeNodeId = this.#homeNodeIdOf(localAddress);

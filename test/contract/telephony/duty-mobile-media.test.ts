@@ -54,9 +54,9 @@ spec('the duty mobile with real media', { deadlineMs: 60_000 }, (it) => {
       await waitFor('our leg is cancelled', () => mobile.received.some(({ method }) => method === 'CANCEL'));
       if (diversion === undefined) copy.dialog.cancel(copy.invite!);
       await copy.until(diversion === undefined ? 487 : 482);
-      await waitFor('there is an alarm', () => lab.control.ownCalls.alarms.length > 0);
+      await waitFor('there is an alarm', () => lab.control.ownCalls.loops.alarms.length > 0);
       const code = diversion === undefined ? 'externalMayLoop' : 'externalLoops';
-      assert.equal(lab.control.ownCalls.alarms, [{ code, detail: '…0077' }]);
+      assert.equal(lab.control.ownCalls.loops.alarms, [{ code, detail: '…0077' }]);
       assert.equal(
         lab.control.queue.waiting.map(({ callback }) => callback?.reason),
         [diversion === undefined ? 'abandoned' : undefined],

@@ -83,7 +83,7 @@ story('a code at the phone stops the callback of an emergency after the caller h
   await lab.dialCode(phone, '*15*993#');
   await waitFor('the callback is cancelled', async () => (await countQueued()) === 0);
   const panel = await site.panel('dutyManager');
-  await waitFor('the entry has the word', async () =>
+  await waitFor('the entry has the outcome', async () =>
     (await panel.get<EmergencyList>('emergencies')).closed.some(
       ({ outcome, phone: number }) => outcome === 'nuisance' && number.endsWith('0178'),
     ),

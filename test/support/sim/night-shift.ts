@@ -30,7 +30,9 @@ export class NightShift extends EmergencySites {
 
   /** The codes of the alarms about calls that have come back, on either node of the pair. */
   get loopAlarms(): readonly string[] {
-    const alarms = (['a', 'b'] as const).flatMap((id) => this.holderOf(id)?.control.ownCalls.alarms ?? []);
+    const alarms = (['a', 'b'] as const).flatMap(
+      (id) => this.holderOf(id)?.control.ownCalls.loops.alarms ?? [],
+    );
     return [...new Set(alarms.map(({ code }) => code))];
   }
 

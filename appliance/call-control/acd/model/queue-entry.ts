@@ -54,7 +54,7 @@ export interface Callback {
   readonly isGivenUp?: true;
   /** The emergency has had a conversation that may have been cut. It is dialled once, and then left to a person. */
   readonly isLast?: true;
-  /** The call of the latest attempt, so that its agent's word finds an emergency's request on either node. */
+  /** The call of the latest attempt, so that the outcome which its agent enters finds this request on either node. */
   readonly attemptCallId?: string;
 }
 

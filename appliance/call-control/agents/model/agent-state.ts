@@ -37,7 +37,7 @@ export interface AgentState {
   readonly wrapUpUntilWallMs: number | undefined;
   /** The last queue call without a disposition. One can still be entered after the wrap-up time has expired. */
   readonly pendingDispositionCallId: string | undefined;
-  /** The agent's current or latest call of any kind, to which a word about an emergency applies. */
+  /** The agent's current or latest call of any kind, to which the code for an emergency's outcome applies. */
   readonly lastCallId?: string | undefined;
   /** The revision of the seat's login in the store (login.ts). Absent if it has never changed. */
   readonly loginRevision?: number;

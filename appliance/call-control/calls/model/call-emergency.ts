@@ -85,18 +85,18 @@ export function responseJudged(draft: CallDraft, { legId, isOverdue }: EventOf<'
   draft.change({ overdueLegId: isOverdue ? legId : undefined });
 }
 
-export function wordGiven(draft: CallDraft, { word }: EventOf<'wordGiven'>): void {
+export function outcomeGiven(draft: CallDraft, { outcome }: EventOf<'outcomeGiven'>): void {
   const { callback } = draft.state;
-  draft.change({ word });
+  draft.change({ word: outcome });
   // A callback is urgent through its request, which `emergencyUndone` does not touch.
-  if (word.kind === 'notEmergency' && callback !== undefined)
+  if (outcome.kind === 'notEmergency' && callback !== undefined)
     draft.change({
       callback: { ...callback, queuePosition: { ...callback.queuePosition, trigger: undefined } },
     });
 }
 
-export function emergencyClosed(draft: CallDraft, { word }: EventOf<'emergencyClosed'>): void {
-  draft.note('emergencyClosed', word.by && describeParty(word.by));
-  draft.change({ word });
+export function emergencyClosed(draft: CallDraft, { outcome }: EventOf<'emergencyClosed'>): void {
+  draft.note('emergencyClosed', outcome.by && describeParty(outcome.by));
+  draft.change({ word: outcome });
   draft.end(draft.state.answeredWallMs === undefined ? 'closedByOperator' : 'completed');
 }

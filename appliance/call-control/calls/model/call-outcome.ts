@@ -72,8 +72,8 @@ export function listHelperLegs(call: CallState): readonly Leg[] {
   );
 }
 
-/** A word does not cover what follows it: a new emergency, a caller who needs another person, or that person's conversation. */
-export function isWordOutdated(before: CallState, after: CallState): boolean {
+/** An outcome lapses if more happens after it was given: a new emergency, a caller who needs another person, or that person's conversation. */
+export function isOutcomeOutdated(before: CallState, after: CallState): boolean {
   const isOnLadder = ({ queuePosition }: CallState): boolean => queuePosition?.trigger !== undefined;
   return (
     (isUrgent(after) && !isUrgent(before)) ||

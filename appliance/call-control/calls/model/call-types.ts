@@ -5,7 +5,7 @@
 import type { GuestRole } from '#cluster/contracts/call-control-conference.js';
 import type { RetentionClass } from '#cluster/contracts/recorder.js';
 import type { KeypadSurvey } from '#cluster/contracts/surveys.js';
-import type { AgentWord } from '#cluster/schema/emergencies.js';
+import type { AgentOutcome } from '#cluster/schema/emergencies.js';
 import type { EarlyMedia, EndedBy } from '../../ports/signalling-port.js';
 import type { RtpEndpoint } from '../../ports/tap-port.js';
 
@@ -299,7 +299,7 @@ export interface Supervision {
  * call or node is now in charge of the caller.
  */
 export interface EmergencyOutcome {
-  readonly kind: AgentWord | 'conversation' | 'closed' | 'moved';
+  readonly kind: AgentOutcome | 'conversation' | 'closed' | 'moved';
   /** Who talked with the caller or pressed the keys; undefined for a user of the panel. */
   readonly by?: Party | undefined;
 }
@@ -390,13 +390,16 @@ export interface CallState {
   readonly unheardLegId?: string | undefined;
   /** The agent's leg in an emergency, while its phone sends no audio and is late with a response. It may be dead. */
   readonly overdueLegId?: string | undefined;
-  /** What a person has said about the emergency during the call. It becomes the outcome, however the call ends. */
+  /**
+   * The outcome that a person has given during the call. It becomes `emergencyOutcome`, however the call ends. The partner node reads
+   * this field during a rolling upgrade, so it keeps this name.
+   */
   readonly word?: EmergencyOutcome | undefined;
   /** Set as the call ends. An emergency call that ends without one is still open. */
   readonly emergencyOutcome?: EmergencyOutcome;
   /** The node that has offered this emergency to this one. */
   readonly handedOverBy?: string;
-  /** The call at that node, which is told the agent's word. */
+  /** The call at that node, which is sent the outcome that the agent enters. */
   readonly origin?: CallOrigin | undefined;
   readonly endReason: EndReason | undefined;
 }
@@ -597,9 +600,9 @@ export type CallEvent =
       readonly isUnheard: boolean;
     }
   /** A person says how the emergency has ended. The call continues. */
-  | { readonly kind: 'wordGiven'; readonly word: EmergencyOutcome }
+  | { readonly kind: 'outcomeGiven'; readonly outcome: EmergencyOutcome }
   /** A person ends the emergency and its call deliberately. */
-  | { readonly kind: 'emergencyClosed'; readonly word: EmergencyOutcome }
+  | { readonly kind: 'emergencyClosed'; readonly outcome: EmergencyOutcome }
   /** Nobody has answered the emergency. */
   | { readonly kind: 'adviceDue' }
   | ({ readonly kind: 'waitedTooLong' } & Unserved)

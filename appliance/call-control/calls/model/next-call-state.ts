@@ -41,7 +41,7 @@ import {
   requeue,
   seekHelp,
 } from './call-queueing.js';
-import { decideOutcome, findHelperLeg, isCallingBack, isWordOutdated } from './call-outcome.js';
+import { decideOutcome, findHelperLeg, isCallingBack, isOutcomeOutdated } from './call-outcome.js';
 import {
   adviceDue,
   audioJudged,
@@ -51,7 +51,7 @@ import {
   phoneSilent,
   legWithdrawn,
   transferOverdue,
-  wordGiven,
+  outcomeGiven,
 } from './call-emergency.js';
 import { isUrgent } from './shown-number.js';
 import { isOfferedByOtherNode } from './tie-trunk.js';
@@ -119,7 +119,7 @@ export function nextCallState(state: CallState, event: CallEvent, nowWallMs: num
   const draft = new CallDraft(state, nowWallMs);
   if (state.name === 'ended') afterEnd(draft, event);
   else apply(draft, event);
-  if (state.word !== undefined && isWordOutdated(state, draft.state)) draft.change({ word: undefined });
+  if (state.word !== undefined && isOutcomeOutdated(state, draft.state)) draft.change({ word: undefined });
   return draft.toTransition();
 }
 
@@ -169,7 +169,7 @@ const HANDLERS: Handlers = {
   responseJudged,
   adviceDue,
   audioJudged,
-  wordGiven,
+  outcomeGiven,
   emergencyClosed,
   callerBack: (draft, event) => {
     const { legId, isAnswered } = draft.state.caller;

@@ -32,23 +32,23 @@ export const messages = {
     en: 'This number has been connected to an agent since. Check that the patient was helped.',
     zh: '该号码此后已与坐席接通，请确认患者是否已得到帮助。',
   },
-  'emergencyWord.ask': { en: 'How did this emergency end?', zh: '本次急救的结果？' },
-  'emergencyWord.helped': { en: 'Helped', zh: '已处理' },
-  'emergencyWord.notEmergency': { en: 'Not urgent', zh: '非紧急' },
-  'emergencyWord.nuisance': { en: 'Nuisance', zh: '骚扰' },
-  'emergencyWord.nuisanceSure': {
+  'outcomePrompt.ask': { en: 'How did this emergency end?', zh: '本次急救的结果？' },
+  'outcomePrompt.helped': { en: 'Helped', zh: '已处理' },
+  'outcomePrompt.notEmergency': { en: 'Not urgent', zh: '非紧急' },
+  'outcomePrompt.nuisance': { en: 'Nuisance', zh: '骚扰' },
+  'outcomePrompt.nuisanceSure': {
     en: 'The caller is hung up, and is not called back.',
     zh: '系统将挂断该来电，且不会回拨。',
   },
-  'emergencyWord.earlier': {
+  'outcomePrompt.earlier': {
     en: 'An emergency of this number from {time} is still open.',
     zh: '该号码 {time} 的急救事件尚未关闭。',
   },
-  'emergencyWord.covers': {
+  'outcomePrompt.covers': {
     en: 'Your answer closes it too, except Nuisance on an incoming call.',
     zh: '您选择的结果将同时关闭该事件（对来电选择“骚扰”除外）。',
   },
-  'emergencyWord.keep': { en: 'Another patient: keep it open', zh: '是另一位患者，保持未关闭' },
+  'outcomePrompt.keep': { en: 'Another patient: keep it open', zh: '是另一位患者，保持未关闭' },
   'emergencies.select': { en: 'Select this emergency', zh: '选择此事件' },
   'emergencies.take': { en: 'Take', zh: '认领' },
   'emergencies.close': { en: 'Record outcome', zh: '登记结果' },

@@ -261,7 +261,7 @@ export class OpenEmergencies {
         ];
       const other =
         known.number === '' || state === 'waiting' ? undefined : connectedByNumber.get(known.number);
-      // A call that began first was on another line, so its agent's word does not cover this entry.
+      // A call that began first was on another line, so its agent's outcome does not cover this entry.
       const later = other !== undefined && other.openedWallMs < row.createdWallMs ? undefined : other;
       const hasTalked =
         (later !== undefined && later.emergency !== null) ||

@@ -59,9 +59,9 @@ function open({ call, entries = [], isExpected = false, lastCallId, consultingSe
   return { closing, effects, clock, press };
 }
 
-const CLOSED = { kind: 'emergencyClosed', word: { kind: 'closed' } };
-const closed = (kind: string) => ({ kind: 'emergencyClosed', word: { kind, by: AGENT.party } });
-const said = (kind: string) => ({ ...closed(kind), kind: 'wordGiven' });
+const CLOSED = { kind: 'emergencyClosed', outcome: { kind: 'closed' } };
+const closed = (kind: string) => ({ kind: 'emergencyClosed', outcome: { kind, by: AGENT.party } });
+const said = (kind: string) => ({ ...closed(kind), kind: 'outcomeGiven' });
 const BY_AGENT = [closed('nuisance')];
 
 cases(
@@ -95,7 +95,7 @@ cases(
     ['end it with ## after other keys', { keys: '*991##' }, BY_AGENT],
     ['do not count in a consultation, which may be with a menu', { call: { consultation: {} as never } }, []],
     [
-      'end a callback that is still ringing with any word',
+      'end a callback that is still ringing with any outcome',
       { call: DIALLING, legId: 'c-0', keys: '#1' },
       [closed('helped')],
     ],
@@ -130,7 +130,7 @@ cases(
     return [closing.close(id, endsCall), ...effects];
   },
   [
-    ['confirms a conversation', {}, [true, { ...CLOSED, kind: 'wordGiven' }]],
+    ['confirms a conversation', {}, [true, { ...CLOSED, kind: 'outcomeGiven' }]],
     ['hangs up only on request', { endsCall: true }, [true, CLOSED]],
     ['leaves a patient who waits', { call: REQUEUED }, [false]],
     ['leaves a patient on hold', { call: HELD }, [false]],
@@ -166,7 +166,7 @@ cases(
   },
   [
     ["applies to the seat's call", {}, DONE],
-    ['is left to wrap-up if it is no word', { code: '1' }, [undefined]],
+    ['is left to wrap-up if it is not the code of an outcome', { code: '1' }, [undefined]],
     ['applies to a caller who rings again', { call: REQUEUED, lastCallId: 'c' }, DONE],
     ['does not apply to a caller whom the agent has not had', { call: REQUEUED }, REFUSED],
     ["does not apply to a colleague's call", { call: { other: COLLEAGUE }, lastCallId: 'c' }, REFUSED],

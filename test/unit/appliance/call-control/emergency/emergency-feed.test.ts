@@ -65,12 +65,16 @@ cases(
     ["closes with an agent's decision", [{}, ended('closed')], 'open in er, endedByAgent'],
     ['closes if the call has moved', [{}, ended('moved')], 'open in er, moved'],
     [
-      'stays open after a callback without a word, which may have reached a mailbox',
+      'stays open after a callback without an outcome, which may have reached a mailbox',
       [ended('conversation', { callback: CALLBACK })],
       'open in er',
     ],
-    ['closes with the word in a callback', [ended('helped', { callback: CALLBACK })], 'helped'],
-    ['stays open while a call with a word continues', [{}, { word: { kind: 'helped' } }], 'open in er'],
+    ['closes with the outcome given in a callback', [ended('helped', { callback: CALLBACK })], 'helped'],
+    [
+      'stays open while a call with a given outcome continues',
+      [{}, { word: { kind: 'helped' } }],
+      'open in er',
+    ],
     [
       'closes at once if it is not urgent',
       [{}, { ...ROUTINE, word: { kind: 'notEmergency' } }],
@@ -102,7 +106,7 @@ cases(
       'call +137 1000',
     ],
     [
-      'have no word for a number',
+      'have no outcome for a number',
       [{ caller: { party: { ...TRUNK, number: 'anonymous' } } }],
       'call none 1000',
     ],
@@ -142,7 +146,7 @@ cases(
   },
   [
     ['is listed once if it is an emergency callback', {}, ['first']],
-    ['is not if it is a routine one', { emergency: undefined }, []],
-    ['is not if it is a live call', { callback: undefined }, []],
+    ['is not reported if it is a routine callback', { emergency: undefined }, []],
+    ['is not reported if it is a live call', { callback: undefined }, []],
   ],
 );

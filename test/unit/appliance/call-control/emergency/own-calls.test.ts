@@ -229,6 +229,9 @@ spec('another number that is forwarded to the hospital', (it) => {
     assert.equal([site.channelsPeak, control.queue.waiting.length], [3, 1]);
     await site.bye(caller);
     await site.wait(1);
-    assert.equal([site.channels, control.ownCalls.alarms], [0, [{ code: 'forwardLoops', detail: '…9000' }]]);
+    assert.equal(
+      [site.channels, control.ownCalls.loops.alarms],
+      [0, [{ code: 'forwardLoops', detail: '…9000' }]],
+    );
   });
 });

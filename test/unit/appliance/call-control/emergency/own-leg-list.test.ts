@@ -43,9 +43,13 @@ cases(
   },
   [
     ['include the external number, with its caller', [ringing('mobile')], 'external mobile ringing +'],
-    ["have a trunk's own form of it", [ringing('mobile', { trunkIds: ['pbx'] })], 'external short ringing +'],
     [
-      'follow a redirect',
+      'have the external number as a trunk dials it',
+      [ringing('mobile', { trunkIds: ['pbx'] })],
+      'external short ringing +',
+    ],
+    [
+      'have the number to which a leg was redirected',
       [ringing('mobile', { redirect: { number: 'desk' } as never })],
       'external desk ringing +',
     ],
@@ -61,21 +65,25 @@ cases(
       'urgentCallback home ringing',
     ],
     ['leave out what an agent has dialled', [ringing('home', {}, { caller: AGENT })], ''],
-    ['leave out another node', [ringing('', { trunkIds: ['node:d'] })], ''],
+    ['leave out a leg to another node', [ringing('', { trunkIds: ['node:d'] })], ''],
     [
       'include a conversation with the external number',
       [ringing('mobile'), connected('mobile')],
       'external mobile connected',
     ],
     [
-      'include one with a number that it has rung',
+      'include a conversation with another number that Wardline has rung',
       [ringing('ward'), connected('ward')],
       'passedOn ward connected',
     ],
-    ['leave out any other conversation', [connected('ward')], ''],
+    ['leave out a conversation that Wardline did not dial', [connected('ward')], ''],
     ['keep a leg that has stopped ringing for 3 s', [ringing('mobile'), {}, 2999], 'external mobile over +'],
-    ['drop it then', [ringing('mobile'), {}, 3000], ''],
+    ['drop a leg 3 s after it has stopped ringing', [ringing('mobile'), {}, 3000], ''],
     ['drop a conversation as it ends', [connected('mobile'), {}, 1], ''],
-    ['forget a caller who has gone', [ringing('mobile'), {}, { name: 'ended' }], 'external mobile over'],
+    [
+      'forget the number of a caller who has hung up',
+      [ringing('mobile'), {}, { name: 'ended' }],
+      'external mobile over',
+    ],
   ],
 );

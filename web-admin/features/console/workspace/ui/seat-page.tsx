@@ -10,7 +10,7 @@ import { useLivePart, useSeatView } from '#web-admin/ui/live.ts';
 import { ShortcutHelp } from '#web-admin/ui/shortcuts.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { ConferenceControls } from '../../../telephony/conference/ui/conference-controls.tsx';
-import { EmergencyWord } from '../../../channels/emergencies/ui/emergency-word.tsx';
+import { EmergencyOutcomePrompt } from '../../../channels/emergencies/ui/outcome-prompt.tsx';
 import { ConversationPanel } from '../../../channels/inbox/ui/conversation-panel.tsx';
 import { ConversationTabs, useSelection } from '../../../channels/inbox/ui/conversation-tabs.tsx';
 import { WaitingEmergencies } from '../../../channels/inbox/ui/waiting-emergencies.tsx';
@@ -69,7 +69,7 @@ function Workspace(): ReactNode {
     <div className="workspace">
       <EmergencyStrip>
         <OwnKeywordAlert />
-        <EmergencyWord />
+        <EmergencyOutcomePrompt />
         {inbox && (
           <WaitingEmergencies
             inbox={inbox}

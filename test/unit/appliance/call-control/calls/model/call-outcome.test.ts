@@ -1,4 +1,4 @@
-import { decideOutcome, isWordOutdated } from '#appliance/call-control/calls/model/call-outcome.js';
+import { decideOutcome, isOutcomeOutdated } from '#appliance/call-control/calls/model/call-outcome.js';
 import type { CallState, Leg } from '#appliance/call-control/calls/model/call-types.js';
 import { cases } from '#test/support/cases.js';
 import { AGENT, HELD, PATIENT, REQUEUED, SINCE_MS, TALKING } from '../../emergency/call-states.js';
@@ -82,8 +82,8 @@ cases(
 );
 
 cases(
-  "an agent's word",
-  ([before, after]: readonly [CallState, CallState]) => isWordOutdated(before, after),
+  'an outcome that the agent has given',
+  ([before, after]: readonly [CallState, CallState]) => isOutcomeOutdated(before, after),
   [
     ['lasts through a hold', [TALKING, HELD], false],
     ['lasts while the caller keeps ringing', [REQUEUED, REQUEUED], false],

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Alert, Flex } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { OpenEmergency } from '#appliance/business/channels/emergencies/schemas.ts';
-import { listWordCodes } from '#cluster/schema/emergencies.ts';
+import { listOutcomeCodes } from '#cluster/schema/emergencies.ts';
 import { findSeatCall } from '#web-admin/site-state/model/own-seat.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -31,20 +31,20 @@ function Words({ onSaid }: { readonly onSaid: () => void }): ReactNode {
   const [isBusy, send] = useSeatCommand(onSaid);
   return (
     <Flex gap={8} wrap align="center">
-      <b>{t('emergencyWord.ask')}</b>
-      {listWordCodes(dispositions).map(({ word, code }) => {
+      <b>{t('outcomePrompt.ask')}</b>
+      {listOutcomeCodes(dispositions).map(({ outcome, code }) => {
         const say = (): void => send({ kind: 'disposition', code });
-        const label = t(`emergencyWord.${word}`);
-        return word === 'nuisance' ? (
+        const label = t(`outcomePrompt.${outcome}`);
+        return outcome === 'nuisance' ? (
           <ConfirmButton
-            key={word}
+            key={outcome}
             size="small"
             label={label}
-            question={t('emergencyWord.nuisanceSure')}
+            question={t('outcomePrompt.nuisanceSure')}
             onConfirm={say}
           />
         ) : (
-          <SmallButton key={word} disabled={isBusy} onClick={say}>
+          <SmallButton key={outcome} disabled={isBusy} onClick={say}>
             {label}
           </SmallButton>
         );
@@ -70,10 +70,10 @@ function Earlier(props: {
   };
   return (
     <Flex gap={8} wrap align="center">
-      {t('emergencyWord.earlier', { time: dateTime(entry.createdWallMs) })}{' '}
-      {isCovered && t('emergencyWord.covers')}
+      {t('outcomePrompt.earlier', { time: dateTime(entry.createdWallMs) })}{' '}
+      {isCovered && t('outcomePrompt.covers')}
       {isCovered ? (
-        <SmallButton onClick={() => send(take, reload)}>{t('emergencyWord.keep')}</SmallButton>
+        <SmallButton onClick={() => send(take, reload)}>{t('outcomePrompt.keep')}</SmallButton>
       ) : (
         <SmallButton onClick={() => setClosing(true)}>{t('emergencies.close')}</SmallButton>
       )}
@@ -117,7 +117,7 @@ function OfCall({ callId, isLive, isEmergency, hasOpen }: SeatCall): ReactNode {
   );
 }
 
-export function EmergencyWord(): ReactNode {
+export function EmergencyOutcomePrompt(): ReactNode {
   const call = useSeatPart(({ seatId, callId }, { calls, emergencies }): SeatCall | undefined => {
     if (callId === undefined) return undefined;
     const live = calls.find((one) => one.callId === callId) ?? findSeatCall(calls, seatId);
