@@ -221,7 +221,6 @@ const PACKAGE_ROOMS = [
     room: '^(appliance/speech/engines/|cluster/base/written-text[.]ts$)',
   },
   { package: 'ws', names: 'ws', room: '^appliance/speech/engines/funasr[.]ts$|^ops/tooling/lab/demo-page/' },
-  { package: 'node-sqlite3-wasm', names: 'node-sqlite3-wasm', room: '^cluster/archive/sqlite-files[.]ts$' },
   { package: 'aws4fetch', names: 'aws4fetch', room: '^cluster/outbound/s3[.]ts$' },
   {
     package: 'cockatiel',

@@ -136,7 +136,6 @@ const common = {
     '@node-rs/argon2',
     '@fastify/swagger-ui',
     'koffi',
-    'node-sqlite3-wasm',
     'onnxruntime-node',
     'pdfkit',
     'pkcs11js',

@@ -1,14 +1,9 @@
 /** The thread that runs the tasks of sqlite-files.ts, one at a time. It is given no keys and no access to the store. */
-import fs from 'node:fs';
 import { parentPort } from 'node:worker_threads';
 import { FILE_TASKS } from './sqlite-files.js';
 
 if (parentPort === null) throw new Error('this program runs only as a worker thread');
 const port = parentPort;
-
-// node-sqlite3-wasm locks a file, even for reading, by creating a folder beside it. That fails on a full disk, keeps other
-// readers out and outlives a crash. These files are immutable or private, and the change affects only this thread.
-Object.assign(fs, { mkdirSync: () => undefined, rmdirSync: () => undefined });
 
 port.on('message', ({ name, input }: { name: keyof typeof FILE_TASKS; input: readonly unknown[] }) => {
   try {

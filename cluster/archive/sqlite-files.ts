@@ -1,5 +1,4 @@
 /** Reads and writes the archive's files. Everything here blocks, so it runs only in a worker thread (file-worker.ts). */
-import sqlite, { type Database } from 'node-sqlite3-wasm';
 import type { ArchiveManifest } from '../store/archive/archive-port.js';
 import { SERIES, type RecordKey, type SeriesName } from '../store/archive/series.js';
 import type { Row, Statement } from '../store/store-port.js';
@@ -15,6 +14,7 @@ import {
   type StoredRecord,
   type TableShape,
 } from './record-sql.js';
+import { SqliteDatabase } from './sqlite-database.js';
 
 type Tables = readonly TableShape[];
 type Summary = Pick<ArchiveManifest, 'records' | 'expirable' | 'fromWallMs' | 'toWallMs' | 'tallies'>;
@@ -26,7 +26,7 @@ export interface Expiry {
 
 const LISTED = 'SELECT value FROM json_each(?)';
 
-function withDatabase<T>(database: Database, use: (database: Database) => T): T {
+function withDatabase<T>(database: SqliteDatabase, use: (database: SqliteDatabase) => T): T {
   try {
     return use(database);
   } finally {
@@ -34,21 +34,21 @@ function withDatabase<T>(database: Database, use: (database: Database) => T): T 
   }
 }
 
-const openFile = (path: string): Database => new sqlite.Database(path, { readOnly: true });
+const openFile = (path: string): SqliteDatabase => new SqliteDatabase(path, { readOnly: true });
 
 /** A draft that fails is thrown away, so it needs no journal. */
-function openDraft(path: string): Database {
-  const database = new sqlite.Database(path);
+function openDraft(path: string): SqliteDatabase {
+  const database = new SqliteDatabase(path);
   database.exec('PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -16000');
   return database;
 }
 
-function createTables(database: Database, tables: Tables): void {
+function createTables(database: SqliteDatabase, tables: Tables): void {
   for (const sql of tables.flatMap(({ schema }) => schema)) database.run(sql);
 }
 
 /** Copies all records of a file, or those with some keys. The file may be from a release with other columns. */
-function copyFile(database: Database, tables: Tables, path: string, keys?: readonly RecordKey[]): void {
+function copyFile(database: SqliteDatabase, tables: Tables, path: string, keys?: readonly RecordKey[]): void {
   database.run("ATTACH ? AS 'other'", path);
   for (const table of tables) {
     const known = database.all("SELECT name FROM pragma_table_info(?, 'other')", table.name);
@@ -57,13 +57,13 @@ function copyFile(database: Database, tables: Tables, path: string, keys?: reado
     const where = keys === undefined ? 'true' : ofRecords(table, LISTED, 'other');
     database.run(
       `INSERT INTO main.${table.name} (${columns}) SELECT ${columns} FROM other.${table.name} WHERE ${where} ${unlessOlder(table)}`,
-      keys === undefined ? [] : [JSON.stringify(keys)],
+      ...(keys === undefined ? [] : [JSON.stringify(keys)]),
     );
   }
   database.run("DETACH 'other'");
 }
 
-function addRecords(database: Database, tables: Tables, records: readonly StoredRecord[]): void {
+function addRecords(database: SqliteDatabase, tables: Tables, records: readonly StoredRecord[]): void {
   const contents = records.map(({ content }) => JSON.parse(content) as readonly (readonly unknown[])[]);
   for (const [index, table] of tables.entries()) {
     const rows = contents.flatMap((content) => content[index] ?? []);
@@ -71,11 +71,15 @@ function addRecords(database: Database, tables: Tables, records: readonly Stored
   }
 }
 
-function tidy(database: Database, series: SeriesName): number {
-  return (SERIES[series].tidy ?? []).reduce((sum, sql) => sum + database.run(sql).changes, 0);
+function tidy(database: SqliteDatabase, series: SeriesName): number {
+  return (SERIES[series].tidy ?? []).reduce((sum, sql) => sum + database.run(sql), 0);
 }
 
-function readContents(database: Database, tables: Tables, keys: readonly RecordKey[]): readonly unknown[] {
+function readContents(
+  database: SqliteDatabase,
+  tables: Tables,
+  keys: readonly RecordKey[],
+): readonly unknown[] {
   const sql = `SELECT ${contentOf(tables, 'item.value', 'file')} AS content FROM json_each(?) item ORDER BY item.key`;
   return database.all(sql, JSON.stringify(keys)).map(({ content }) => content);
 }
@@ -88,28 +92,28 @@ function selectExpirable(series: SeriesName, due?: Expiry): string {
   return `SELECT record FROM (${keys}) item WHERE NOT ${expiry?.outlives('item.record') ?? 'true'} AND NOT ${isKept ?? 'false'}`;
 }
 
-function dropExpired(database: Database, series: SeriesName, expiry: Expiry): void {
+function dropExpired(database: SqliteDatabase, series: SeriesName, expiry: Expiry): void {
   const held = JSON.stringify(expiry.heldCallIds);
   database.run(`CREATE TEMP TABLE expired AS ${selectExpirable(series, expiry)}`, held);
   for (const table of tablesOf(series).filter(({ isPermanent }) => isPermanent !== true))
     database.run(`DELETE FROM ${table.name} WHERE ${ofRecords(table, 'SELECT record FROM expired')}`);
 }
 
-function summarise(database: Database, series: SeriesName): Summary {
+function summarise(database: SqliteDatabase, series: SeriesName): Summary {
   const tables = tablesOf(series);
   const times = tables.flatMap(({ name, time }) =>
     time === undefined ? [] : `SELECT ${time} AS at FROM ${name}`,
   );
-  const numberOf = (sql: string): number => Number(Object.values(database.get(sql) ?? {})[0] ?? 0);
+  const numberOf = (sql: string): number => Number(Object.values(database.all(sql)[0] ?? {})[0] ?? 0);
   const allTimes = `(${[...times, 'SELECT NULL AS at'].join(' UNION ALL ')}) WHERE at > 0`;
   const { tallies } = SERIES[series];
-  const counted = (tallies === undefined ? [] : database.all(tallies)) as { name: string; value: number }[];
+  const counted = tallies === undefined ? [] : database.all(tallies);
   return {
     records: numberOf(`SELECT COUNT(*) FROM (${selectKeys(tables)})`),
     expirable: numberOf(`SELECT COUNT(*) FROM (${selectExpirable(series)})`),
     fromWallMs: numberOf(`SELECT MIN(at) FROM ${allTimes}`),
     toWallMs: numberOf(`SELECT MAX(at) FROM ${allTimes}`),
-    tallies: Object.fromEntries(counted.map(({ name, value }) => [name, value])),
+    tallies: Object.fromEntries(counted.map(({ name, value }) => [name as string, value as number])),
   };
 }
 
@@ -117,7 +121,7 @@ export const FILE_TASKS = {
   searchIndexes,
 
   query: (path: string, [sql, ...values]: Statement): readonly Row[] =>
-    withDatabase(openFile(path), (database) => database.all(sql, values)),
+    withDatabase(openFile(path), (database) => database.all(sql, ...values)),
 
   /** @param rows For each table, the store's rows as a JSON array. */
   queryMerged: (
@@ -126,19 +130,19 @@ export const FILE_TASKS = {
     rows: readonly string[],
     [sql, ...values]: Statement,
   ): readonly Row[] =>
-    withDatabase(new sqlite.Database(':memory:'), (database) => {
+    withDatabase(new SqliteDatabase(':memory:'), (database) => {
       createTables(database, tables);
       for (const path of paths) copyFile(database, tables, path);
       for (const [index, table] of tables.entries())
         database.run(`${insertRows(table)} ${unlessOlder(table)}`, rows[index] ?? '[]');
-      return database.all(sql, values);
+      return database.all(sql, ...values);
     }),
 
   /** Returns the rows of a table that meet a condition, each as a JSON array. */
   readRows: (path: string, table: TableShape, [condition, ...values]: Statement): readonly string[] =>
     withDatabase(openFile(path), (database) =>
       database
-        .all(`SELECT ${rowTextOf(table)} AS text FROM ${table.name} WHERE ${condition}`, values)
+        .all(`SELECT ${rowTextOf(table)} AS text FROM ${table.name} WHERE ${condition}`, ...values)
         .map(({ text }) => text as string),
     ),
 
@@ -179,7 +183,7 @@ export const FILE_TASKS = {
     tables: Tables,
     records: readonly StoredRecord[],
   ): readonly RecordKey[] =>
-    withDatabase(new sqlite.Database(':memory:'), (database) => {
+    withDatabase(new SqliteDatabase(':memory:'), (database) => {
       const keys = records.map(({ record }) => record);
       createTables(database, tables);
       copyFile(database, tables, path, keys);
@@ -194,7 +198,7 @@ export const FILE_TASKS = {
   countExpired: (path: string, series: SeriesName, expiry: Expiry): number =>
     withDatabase(openFile(path), (database) => {
       const sql = `SELECT COUNT(*) AS count FROM (${selectExpirable(series, expiry)})`;
-      return Number(database.get(sql, JSON.stringify(expiry.heldCallIds))?.['count']);
+      return Number(database.all(sql, JSON.stringify(expiry.heldCallIds))[0]?.['count']);
     }),
 
   /** Creates a draft with the records of earlier files, of which the later ones win. */

@@ -10,7 +10,6 @@ const EXTERNAL = [
   '@node-rs/argon2',
   'koffi',
   'mysql2',
-  'node-sqlite3-wasm',
   'onnxruntime-common',
   'openpgp',
   'oracledb',

@@ -8,7 +8,7 @@ import { listNames, SetupProblem } from './problem.mjs';
 /** Written last, so that an interrupted installation is repeated. */
 const STAMP = 'node_modules/.wardline-lock';
 /** The install scripts that `allowScripts` permits. That of ONNX Runtime would download GPU libraries from another registry. */
-const WITH_SCRIPTS = ['esbuild', 'pkcs11js'];
+const WITH_SCRIPTS = ['pkcs11js'];
 
 /** @typedef {import('./runner.mjs').Run} Run */
 

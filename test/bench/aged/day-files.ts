@@ -1,7 +1,7 @@
 /** Makes the archive files of any day from the drafts of the template day. It blocks, so it runs in several threads. */
 import { createHash } from 'node:crypto';
 import { copyFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import sqlite from 'node-sqlite3-wasm';
+import { SqliteDatabase } from '#cluster/archive/sqlite-database.js';
 import { ArchiveFolder, type Note } from '#cluster/archive/archive-folder.js';
 import { MANIFEST_PURPOSE, planRegister } from '#cluster/archive/register.js';
 import { FILE_TASKS } from '#cluster/archive/sqlite-files.js';
@@ -75,7 +75,7 @@ export class DayFiles {
     const { folder, calls } = this.#template;
     const path = this.#originalOf('calls', daysAgo);
     copyFileSync(`${folder}/calls.sqlite`, `${path}.part`);
-    const database = new sqlite.Database(`${path}.part`);
+    const database = new SqliteDatabase(`${path}.part`);
     database.exec(UNSAFE_PRAGMAS.join('; '));
     database.run(SET_NUMBERS, JSON.stringify(numberColumnsOf(this.#dataKey, daysAgo, calls.length)));
     // The update has left gaps that the archiver's files do not have.

@@ -89,11 +89,11 @@ function addCalls({ database }: FileStore, dataKey: DataKeyPort, calls: readonly
   const numbers = numberColumnsOf(dataKey, 0, calls.length);
   database.exec(`CREATE TEMP TABLE planned (n, at, call_id, part_id, agent, seat, department, disposition, wait,
     caller, dialled, number_hashes, party_hash); BEGIN`);
-  const insert = database.prepare('INSERT INTO planned VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)');
   for (const [index, { wallMs, idEnding, agent }] of calls.entries()) {
     const callId = firstIdAt(wallMs) + idEnding;
     const round = Math.floor(index / AGENTS);
-    insert.run([
+    database.run(
+      'INSERT INTO planned VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)',
       index,
       wallMs,
       callId,
@@ -105,9 +105,8 @@ function addCalls({ database }: FileStore, dataKey: DataKeyPort, calls: readonly
       DISPOSITIONS[Math.floor(round / 2) % DISPOSITIONS.length]!,
       2000 + ((index * 7919) % 28_000),
       ...numbers[index]!,
-    ]);
+    );
   }
-  insert.finalize();
   database.exec(`${ROWS.join('; ')}; COMMIT`);
 }
 

@@ -6,7 +6,6 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
 import { seededRng } from '#cluster/base/rng.js';
 import { assert, spec, type Define, type TestContext } from '#test/support/spec.js';
 import { countCases, parseFileResult, type FileResult } from '#test/support/test-result.js';
@@ -17,11 +16,7 @@ interface ChildEnd {
   readonly result: FileResult | undefined;
 }
 
-/** The compiled wrapper, or its source under tsx. */
-function wrapperUrl(): string {
-  const compiled = fileURLToPath(new URL('../../support/spec.js', import.meta.url));
-  return pathToFileURL(existsSync(compiled) ? compiled : compiled.replace(/\.js$/, '.ts')).href;
-}
+const WRAPPER_URL = new URL('../../support/spec.js', import.meta.url).href;
 
 /**
  * Runs `code` as a test file.
@@ -38,7 +33,7 @@ async function runTestFile(
   });
   const file = join(folder, 'child.test.mjs');
   const resultPath = join(folder, 'result.json');
-  writeFileSync(file, `import { spec, assert } from ${JSON.stringify(wrapperUrl())};\n${code}`);
+  writeFileSync(file, `import { spec, assert } from ${JSON.stringify(WRAPPER_URL)};\n${code}`);
   const child = spawn(process.execPath, [...process.execArgv, file], {
     env: {
       ...process.env,

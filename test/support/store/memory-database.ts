@@ -1,4 +1,5 @@
-import sqlite from 'node-sqlite3-wasm';
+import type { StatementSync } from 'node:sqlite';
+import { bindValues, SqliteDatabase } from '#cluster/archive/sqlite-database.js';
 import { clusterErrors } from '#cluster/errors.js';
 import { refusalOf } from '#cluster/store/refusal.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
@@ -9,14 +10,11 @@ const PREPARED_MAX = 1000;
 
 /** SQLite in memory, with the errors of `RqliteClient`. */
 export class MemoryDatabase {
-  readonly #database = new sqlite.Database();
-  readonly #prepared = new Map<string, sqlite.Statement>();
+  readonly #database = new SqliteDatabase(':memory:');
+  readonly #prepared = new Map<string, StatementSync>();
 
   constructor(t: Pick<TestContext, 'defer'>) {
-    // The default of rqlited.
-    this.#database.exec('PRAGMA foreign_keys = OFF');
     t.defer(() => {
-      for (const sql of this.#prepared.keys()) this.#forget(sql);
       this.#database.close();
     });
   }
@@ -35,30 +33,19 @@ export class MemoryDatabase {
     try {
       return work();
     } finally {
-      if (this.#database.inTransaction) this.run(['ROLLBACK']);
+      if (this.#database.isTransaction) this.run(['ROLLBACK']);
     }
   }
 
   run([sql, ...values]: Statement): Row[] {
-    // The binding would keep the old column names of a prepared `SELECT *`.
-    if (/^(?:ALTER|DROP) /.test(sql) || this.#prepared.size > PREPARED_MAX)
-      for (const known of this.#prepared.keys()) this.#forget(known);
+    if (this.#prepared.size > PREPARED_MAX) this.#prepared.clear();
     try {
       const prepared = this.#prepared.get(sql) ?? this.#database.prepare(sql);
       this.#prepared.set(sql, prepared);
-      return prepared.all(values);
+      // Node's rows have no prototype, unlike those that rqlited sends as JSON.
+      return prepared.all(...bindValues(values)).map((row) => ({ ...row }));
     } catch (error) {
-      this.#forget(sql);
       throw refusalOf(sql, (error as Error).message);
     }
-  }
-
-  #forget(sql: string): void {
-    try {
-      this.#prepared.get(sql)?.finalize();
-    } catch {
-      // SQLite repeats the error of the statement's last run.
-    }
-    this.#prepared.delete(sql);
   }
 }

@@ -1,6 +1,6 @@
 /** Prepares the product's fixed SQL on the migrated schema. SQLite then resolves every table, column, index and trigger. */
 import { join } from 'node:path';
-import sqlite, { type Database } from 'node-sqlite3-wasm';
+import { SqliteDatabase } from '#cluster/archive/sqlite-database.js';
 import { MIGRATIONS, planMigration } from '#cluster/store/migrations.js';
 import { projectRoot, readProjectFiles } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -11,17 +11,17 @@ const MIGRATED = MIGRATIONS.flatMap((migration) => planMigration(migration, 0));
 const NOT_REPEATABLE =
   /\b(random(blob)?\(|current_(time|date)|(date|time|datetime|julianday|unixepoch)\(\))|'now'/i;
 
-function openSchema(): Database {
-  const database = new sqlite.Database(':memory:');
-  for (const [sql, ...values] of MIGRATED) database.run(sql, values);
+function openSchema(): SqliteDatabase {
+  const database = new SqliteDatabase(':memory:');
+  for (const [sql, ...values] of MIGRATED) database.run(sql, ...values);
   // The archive creates this table in its files (cluster/archive/sqlite-files.ts).
   database.run('CREATE TEMP TABLE expired (record)');
   return database;
 }
 
-function findProblem(database: Database, sql: string): string | undefined {
+function findProblem(database: SqliteDatabase, sql: string): string | undefined {
   try {
-    database.prepare(sql).finalize();
+    database.prepare(sql);
     return undefined;
   } catch (error) {
     return (error as Error).message;
@@ -30,7 +30,7 @@ function findProblem(database: Database, sql: string): string | undefined {
 
 /** A text that is not valid alone, such as a subquery that refers to an outer table, is checked as part of a longer one. */
 function findProblems(
-  database: Database,
+  database: SqliteDatabase,
   statements: readonly (readonly [path: string, sql: string])[],
 ): string[] {
   const results = statements.map(([path, sql]) => ({ path, sql, problem: findProblem(database, sql) }));
