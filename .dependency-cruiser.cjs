@@ -508,9 +508,9 @@ module.exports = {
     },
     roomRule(
       'sip-engine-imports',
-      'The SIP engine is independent of the application: it imports only cluster/base and contracts.',
+      'The SIP engine is independent of the application: it imports only cluster/base, contracts and the node link.',
       { path: '^appliance/sip-engine/', pathNot: '^appliance/sip-engine/main[.]ts$' },
-      ['^appliance/sip-engine/', BASE, CONTRACTS],
+      ['^appliance/sip-engine/', BASE, CONTRACTS, '^cluster/node-link/'],
     ),
     roomRule(
       'sip-engine-main-imports',

@@ -9,6 +9,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import { serveRpc, type RpcServer } from '#cluster/base/local-rpc.js';
 import type { Log } from '#cluster/base/log.js';
 import type { Rng } from '#cluster/base/rng.js';
+import type { NodeLink } from '#cluster/node-link/node-link.js';
 import { resolveListens } from './config/address-labels.js';
 import type { EngineConfig } from './config/engine-config.js';
 import { readKeyFile } from './config/read-key-file.js';
@@ -24,6 +25,7 @@ import { openRequestGate } from './engine/uas/open-request-gate.js';
 import { SipEngine } from './engine/sip-engine.js';
 import { hopText, uriTargets } from './engine/uac/uri-targets.js';
 import { sipErrors } from './errors.js';
+import { openFlowLink } from './flow/open-flow-link.js';
 import { EngineMetrics } from './observability/engine-metrics.js';
 import { RecentMessages } from './observability/recent-messages.js';
 import { LoopLag } from './observability/loop-lag.js';
@@ -137,6 +139,7 @@ export class RunningEngine {
   readonly #gate: AddressGate;
   readonly #digest: DigestGate | undefined;
   readonly #peers: RuntimePeers;
+  readonly #flowLink: NodeLink | undefined;
   #controls: readonly string[] = [];
   #admin: RpcServer | undefined;
 
@@ -233,6 +236,7 @@ export class RunningEngine {
       },
     });
     this.#digest = requests.digest;
+    this.#flowLink = config.flowLink && openFlowLink(config.flowLink, parts, () => this.engine);
     this.engine = new SipEngine({
       clock,
       rng,
@@ -248,6 +252,8 @@ export class RunningEngine {
       resolver: uriTargets(new DnsResolver({ clock, rng, dns: nodeDns() })),
       preferredFrom: (protocol) => identities.findAddress(protocol, (address) => gate.isOwned(address)),
       ...(continuity === undefined ? {} : { continuity }),
+      flowLink: this.#flowLink,
+      monitor: this.#monitor,
       lineRelay: this.#lineRelay,
       heldMs: config.continuity?.heldMs ?? 0,
       tryingHeldMs: config.continuity?.tryingHeldMs ?? 0,
@@ -316,6 +322,7 @@ export class RunningEngine {
     // Close the engine first. If applications disconnected before it, their ringing calls would be cancelled and
     // rejected.
     this.engine.close();
+    this.#flowLink?.stop();
     this.#lineRelay.close();
     await Promise.all([
       this.#transport.close(),
@@ -381,6 +388,7 @@ export class RunningEngine {
     if (config.metrics !== undefined)
       await this.#metricsServer.open(config.metrics.host, config.metrics.port);
     this.#controls = await this.#openControl();
+    this.#flowLink?.start();
     this.#lag.start();
   }
 

@@ -14,7 +14,7 @@ import type { ConfigKind } from '#cluster/schema/problems.js';
  * Increment this whenever a schema changes (a test enforces it), so that a config from another release is validated
  * again.
  */
-export const SCHEMA_RELEASE = 41;
+export const SCHEMA_RELEASE = 42;
 
 function digest(kind: ConfigKind, config: unknown, release = SCHEMA_RELEASE): string {
   const text = `${kind} ${String(release)} ${JSON.stringify(config)}`;

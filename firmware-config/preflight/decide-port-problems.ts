@@ -58,7 +58,12 @@ function wantedPorts(site: Site, node: NodeConfig): readonly WantedPort[] {
     wanted('redisOwn', [LOOPBACK, ...lan]),
     ...(partner === undefined
       ? []
-      : [wanted('redisPartner', [LOOPBACK]), wanted('redisLink', lan), wanted('callLink', lan)]),
+      : [
+          wanted('redisPartner', [LOOPBACK]),
+          wanted('redisLink', lan),
+          wanted('callLink', lan),
+          wanted('sipLink', lan),
+        ]),
     wanted('nodeLink', lan),
     wanted('recorder', lan),
     wanted('recorderRtp', [], 'udp'),

@@ -117,7 +117,7 @@ function pairRules(site: Site, node: NodeConfig): string[] {
   const from = `    iifname "${node.interface}" ip saddr ${partner.address}`;
   return [
     '    # Only the partner is allowed: live state contains SRTP keys, and VRRP advertisements decide address ownership.',
-    `${from} tcp dport { ${String(site.ports.redisLink)}, ${String(site.ports.callLink)} } accept`,
+    `${from} tcp dport { ${String(site.ports.redisLink)}, ${String(site.ports.callLink)}, ${String(site.ports.sipLink)} } accept`,
     "    # The beacons of the partner's node service.",
     `${from} udp dport ${String(site.ports.callLink)} accept`,
     '    # 112 is VRRP. Its name would need /etc/protocols, which a minimal Debian lacks.',

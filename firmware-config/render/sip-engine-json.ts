@@ -61,6 +61,21 @@ function continuity(site: Site, node: NodeConfig) {
   return { continuity: { own: store(redisOwn), partner: store(redisPartner), passwordFile } };
 }
 
+/** Partners use the flows of each other's phones (ADR 180). */
+function flowLink(site: Site, node: NodeConfig) {
+  const partner = findPartner(site, node.nodeId);
+  if (partner === undefined) return {};
+  const own = getNode(site, node.nodeId);
+  return {
+    flowLink: {
+      own: { id: own.id, address: own.address },
+      partner: { id: partner.id, address: partner.address },
+      port: site.ports.sipLink,
+      heartbeatIntervalMs: site.callLink.heartbeatIntervalMs,
+    },
+  };
+}
+
 interface CallConfigs {
   readonly telephony: Telephony;
   readonly routing: Routing;
@@ -147,6 +162,7 @@ export function renderSipEngineJson(
     proxyKeyFile: files.proxyKey,
     fallback,
     ...continuity(site, node),
+    ...flowLink(site, node),
     admin: files.adminSocket,
     log: { level: node.logLevel },
   };

@@ -52,6 +52,8 @@ export const DEFAULTS = {
     nodeLink: 7443,
     /** Link to the partner's call control. */
     callLink: 7444,
+    /** Link to the partner's SIP engine. */
+    sipLink: 7448,
     panel: 8443,
     /** HTTPS port of the public listener, for web chat and surveys. */
     public: 8444,

@@ -151,6 +151,7 @@ export const SiteConfigSchema = Type.Object(
         redisLink: port(DEFAULTS.ports.redisLink),
         nodeLink: port(DEFAULTS.ports.nodeLink),
         callLink: port(DEFAULTS.ports.callLink),
+        sipLink: port(DEFAULTS.ports.sipLink),
         panel: port(DEFAULTS.ports.panel),
         public: port(DEFAULTS.ports.public),
         partner: port(DEFAULTS.ports.partner),

@@ -1,4 +1,8 @@
-/** Gives one node the same load per agent with 65 and with 300 agents, to find costs that grow faster than the site. */
+/**
+ * Gives one node the same load per agent with 65 and with 300 agents, to find costs that grow faster than the site. A pair
+ * then gets the larger load, with every call arriving at one node and each phone registered at only one.
+ */
+import type { Layout } from '#cluster/base/site-layout.js';
 import type { Box } from '#ops/tooling/lab/box.js';
 import { labSite } from '#ops/tooling/lab/example-site.js';
 import { openCarriers, staffSeat, withBenchBox } from '#test/support/box/bench-box.js';
@@ -8,7 +12,7 @@ import { notYet, waitFor } from '#test/support/wait.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 import { measureCpu } from './hospital/cpu.js';
-import { configureSite, planLoad, RTP_EVERY } from './scale/plan.js';
+import { compareShares, configureSite, planLoad, RTP_EVERY } from './scale/plan.js';
 import { withStreams } from './scale/streams.js';
 import { Traffic } from './scale/traffic.js';
 
@@ -33,10 +37,14 @@ export const metrics: Metrics = {
   },
   waitingCalls: { unit: 'calls', help: 'in the queue at the end; about 75 if the load was reached' },
   unusedCorePercent: { unit: '% of a core', help: 'below 30, the times describe the machine' },
+  pairRingMs: { unit: 'ms', help: 'ringMs on two nodes, with all calls arriving at one' },
+  pairSharesDifferPercent: { unit: '%', help: "between the calls per agent of the pair's two nodes" },
+  pairFailedCalls: { unit: 'calls', help: 'failedCalls on the pair' },
+  pairUnusedCorePercent: { unit: '% of a core', help: 'unusedCorePercent on the pair' },
 };
 /** Seconds of measurement on each site. */
 export const trials = { full: 240, quick: 45 };
-export const quickMs = 16 * 60_000;
+export const quickMs = 24 * 60_000;
 
 const SETTLE_MS = 10_000;
 const IDLE_MS = 20_000;
@@ -49,15 +57,16 @@ async function untilReady(box: Box): Promise<void> {
   await waitFor('every agent is ready', probe, { deadlineMs: 30_000, intervalMs: 1000 });
 }
 
-function measureSite(context: BenchContext, agents: number) {
+function measureSite(context: BenchContext, agents: number, layout: Layout = 'single') {
   const { signal } = context;
-  const log = (line: string): void => context.log(`${String(agents)} agents: ${line}`);
+  const log = (line: string): void => context.log(`${String(agents)} agents, ${layout}: ${line}`);
   const load = planLoad(agents);
   const measuredMs = context.trials * 1000;
+  const configs = configureSite(load, layout);
   return withBenchBox(
-    configureSite(load),
+    configs,
     async (box, phones, trunk) => {
-      for (const seat of largeSeats(agents, 'single')) await staffSeat(phones, seat, { rtpEvery: RTP_EVERY });
+      for (const seat of largeSeats(agents, layout)) await staffSeat(phones, seat, { rtpEvery: RTP_EVERY });
       await openCarriers(trunk);
       await untilReady(box);
       const traffic = new Traffic({ phones, trunk, load, clock, signal });
@@ -83,6 +92,7 @@ function measureSite(context: BenchContext, agents: number) {
       return {
         ...calls,
         waiting,
+        sharesDifferPercent: compareShares(configs, traffic.rung),
         stallMs,
         failed: traffic.failures.length,
         unusedPercent: busy.get('unusedCorePercent') ?? NaN,
@@ -90,7 +100,7 @@ function measureSite(context: BenchContext, agents: number) {
         cpuWithIdleMs: perCall(busy),
       };
     },
-    { hasDemoLogin: true, site: { ...labSite('single'), ...RELAXED_TIMERS } },
+    { hasDemoLogin: true, site: { ...labSite(layout), ...RELAXED_TIMERS } },
   );
 }
 
@@ -112,4 +122,9 @@ export async function run(context: BenchContext): Promise<void> {
   add('failedCalls', large.failed);
   add('waitingCalls', large.waiting);
   add('unusedCorePercent', large.unusedPercent);
+  const pair = await measureSite(context, 300, 'pair');
+  for (const ms of pair.ringsMs.appointments) add('pairRingMs', ms);
+  add('pairSharesDifferPercent', pair.sharesDifferPercent);
+  add('pairFailedCalls', pair.failed);
+  add('pairUnusedCorePercent', pair.unusedPercent);
 }

@@ -7,6 +7,7 @@ import type {
   DispatchEvent,
   DispatchState,
 } from '#appliance/call-control/acd/model/dispatch-types.js';
+import { nextDispatchDeadline } from '#appliance/call-control/acd/model/queue-deadlines.js';
 import { isFree } from '#appliance/call-control/acd/model/seat.js';
 import type { Rng } from '#cluster/base/rng.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -44,7 +45,7 @@ class Pair {
     const rules = { departments, reserve, unansweredMax: 1000, ageingMs: 100_000_000 };
     this.benches = { a: new QueueBench(rules, 'a'), b: new QueueBench(rules, 'b') };
     this.nowMs = this.benches.a.nowMs;
-    for (const node of NODES) this.do(node, { kind: 'partnerSynced' });
+    for (const node of NODES) this.do(node, { kind: 'partnerSynced', isPooled: true });
   }
 
   do(node: NodeId, event: DispatchEvent): void {
@@ -126,7 +127,7 @@ class Pair {
         { ...this.benches[node].state, entries: {}, seats: {} },
         { ...this.benches[node].state, entries, seats },
       );
-      this.#send(node, { kind: 'partnerSynced' });
+      this.#send(node, { kind: 'partnerSynced', isPooled: true });
     }
   }
 
@@ -292,5 +293,92 @@ spec('ACD across two nodes: one department, 30 seats', (it) => {
       assert.is(new Set(pair.served).size, arrived, 'every caller is served');
       assert.is(pair.served.length, arrived, 'no caller is served twice');
     }
+  });
+});
+
+spec('longest idle across two nodes', (it) => {
+  /** Opens a pair whose seats have become ready in this order. The first letter of a seat names its node. */
+  function openPair(rng: Rng, seatIds: readonly string[], reserve = 0): Pair {
+    const pair = new Pair(rng, 'longestIdle', reserve);
+    for (const seatId of seatIds) {
+      pair.seat(nodeOfSeat(seatId), seatId);
+      pair.pass(20);
+    }
+    return pair;
+  }
+
+  const nodeOfSeat = (seatId: string): NodeId => (seatId.startsWith('a') ? 'a' : 'b');
+
+  /** Serves one call after another. @returns The seats that rang. */
+  function serve(pair: Pair, nodes: readonly NodeId[], isEmergency = false): string[] {
+    return nodes.map((node, number) => {
+      pair.arrive(node, `${node}-call${String(number)}`, isEmergency);
+      pair.pass(30);
+      const [seatId = ''] = pair.phones.keys();
+      pair.answer(seatId);
+      pair.pass(30);
+      pair.seat(nodeOfSeat(seatId), seatId);
+      pair.pass(30);
+      return seatId;
+    });
+  }
+
+  const SIX_AT_A = ['a', 'a', 'a', 'a', 'a', 'a'] as const;
+
+  it('gives three agents two each of six calls that arrive at one node', (t) => {
+    assert.equal(serve(openPair(t.rng, ['a1', 'b1', 'a2']), SIX_AT_A), ['a1', 'b1', 'a2', 'a1', 'b1', 'a2']);
+  });
+
+  it('rings the seats in the same order wherever calls and emergencies arrive', (t) => {
+    const seatIds = ['b1', 'b2', 'a1', 'b3', 'a2'];
+    for (const [isEmergency, reserve] of [
+      [false, 0],
+      [false, 1],
+      [true, 1],
+    ] as const) {
+      const nodes = Array.from({ length: 10 }, () => t.rng.pick(NODES));
+      assert.equal(serve(openPair(t.rng, seatIds, reserve), nodes, isEmergency), [...seatIds, ...seatIds]);
+    }
+  });
+
+  it('gives a burst of calls at both nodes the longest-idle seats, one each', (t) => {
+    const seatIds = Array.from({ length: SEATS }, (_, number) => `${t.rng.pick(NODES)}${String(number)}`);
+    const pair = openPair(t.rng, seatIds);
+    for (let number = 0; number < 6; number += 1) {
+      const node = t.rng.pick(NODES);
+      pair.arrive(node, `${node}-call${String(number)}`);
+      pair.pass(1);
+    }
+    pair.pass(200);
+    assert.equal([pair.phones.size, pair.collisions], [6, 0]);
+    // A call may lose its first choice to one that its node has not heard of yet.
+    for (const seatId of pair.phones.keys()) assert.ok(seatIds.indexOf(seatId) < 12, seatId);
+  });
+
+  it('rings a local seat after 100 ms if the partner does not provide its own', (t) => {
+    const pair = openPair(t.rng, ['b1', 'a1']);
+    pair.isCut = true;
+    pair.arrive('a', 'a-call');
+    const { state } = pair.benches.a;
+    assert.is(nextDispatchDeadline(state, pair.nowMs), pair.nowMs + 100);
+    pair.pass(90);
+    assert.is(pair.phones.size, 0);
+    pair.pass(30);
+    assert.equal([...pair.phones], [['a1', 'a-call']]);
+    pair.pass(10);
+    assert.equal(pair.benches.a.state.deferred, {});
+  });
+
+  it('rings a local seat at once while the link is down', (t) => {
+    const pair = openPair(t.rng, ['b1', 'a1']);
+    pair.cut();
+    pair.arrive('a', 'a-call');
+    assert.equal([...pair.phones], [['a1', 'a-call']]);
+  });
+
+  it("prefers the node's own seats beside a partner of release 1.4", (t) => {
+    const pair = openPair(t.rng, ['a1', 'b1', 'a2']);
+    for (const node of NODES) pair.do(node, { kind: 'partnerSynced' });
+    assert.equal(serve(pair, SIX_AT_A), ['a1', 'a2', 'a1', 'a2', 'a1', 'a2']);
   });
 });

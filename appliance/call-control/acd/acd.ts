@@ -120,7 +120,7 @@ export class Acd {
     const { clock } = this.#options;
     const [now, timed] = [this.#state, this.#timed];
     // Most events change only seats, which have no deadlines.
-    if (now.entries === timed?.entries && now.asked === timed.asked && now.settings === timed.settings)
+    if ((['entries', 'asked', 'deferred', 'settings'] as const).every((key) => now[key] === timed?.[key]))
       return;
     this.#timed = now;
     this.#timer?.cancel();

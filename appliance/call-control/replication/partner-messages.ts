@@ -21,7 +21,8 @@ export type PartnerMessage =
   | SeatMessage
   | LegMessage
   | { readonly kind: 'hello' }
-  | { readonly kind: 'synced' }
+  /** @property isPooled The sender chooses among the seats of both nodes (ADR 181). Release 1.4 does not. */
+  | { readonly kind: 'synced'; readonly isPooled?: boolean }
   /** One of the sender's INVITEs is not answered yet. If it arrives at the receiver, it belongs to this call. */
   | { readonly kind: 'unanswered'; readonly callId: string; readonly sipCallId: string }
   /** That INVITE has been answered or the caller has gone. */

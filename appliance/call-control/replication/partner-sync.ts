@@ -242,7 +242,7 @@ export class Partner {
     for (const message of seats.publishAll()) this.send(message);
     for (const seat of Object.values(known))
       if (seat.dispatchNode === node) this.send({ kind: 'seat', seat });
-    this.send({ kind: 'synced' });
+    this.send({ kind: 'synced', isPooled: true });
   }
 
   onDown(): void {
@@ -279,7 +279,7 @@ export class Partner {
         this.#resetPartnerState();
         break;
       case 'synced':
-        this.#onSyncComplete();
+        this.#onSyncComplete(message.isPooled ?? false);
         break;
       case 'again':
         this.publishAll();
@@ -402,9 +402,9 @@ export class Partner {
     }
   }
 
-  #onSyncComplete(): void {
+  #onSyncComplete(isPooled: boolean): void {
     this.#isSynced = true;
-    this.#options.queue.apply({ kind: 'partnerSynced' });
+    this.#options.queue.apply({ kind: 'partnerSynced', isPooled });
     this.#options.onSynced(this.#reportedCallIds);
   }
 

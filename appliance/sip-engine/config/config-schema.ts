@@ -150,6 +150,13 @@ const CONTINUITY = object(
   ['own', 'partner'],
 );
 
+const LINK_END = object({ id: HEADER_TEXT, address: string(FORMATS.host) }, ['id', 'address']);
+
+const FLOW_LINK = object(
+  { own: LINK_END, partner: LINK_END, port: port(1), heartbeatIntervalMs: milliseconds(100) },
+  ['own', 'partner', 'port'],
+);
+
 const FIELDS: Record<keyof EngineConfig, Schema> = {
   // The default is drachtio-server's port, but on loopback rather than on all addresses.
   control: list(stringOr(FORMATS.control, CONTROL), ['127.0.0.1:9022']),
@@ -200,6 +207,7 @@ const FIELDS: Record<keyof EngineConfig, Schema> = {
   requestHandlers: list(REQUEST_HANDLER),
   fallback: FALLBACK,
   continuity: CONTINUITY,
+  flowLink: FLOW_LINK,
   metrics: HOST_PORT,
   admin: PATH,
   log: section({ level: oneOf(LOG_LEVELS, 'info') }),

@@ -163,6 +163,14 @@ export interface FallbackConfig {
   readonly routes: readonly FallbackRoute[];
 }
 
+/** The link through which the engines of a pair use each other's flows. The key comes from `proxyKeyFile`. */
+export interface FlowLinkConfig {
+  readonly own: { readonly id: string; readonly address: string };
+  readonly partner: { readonly id: string; readonly address: string };
+  readonly port: number;
+  readonly heartbeatIntervalMs: number;
+}
+
 /** The two stores through which the nodes replicate the state needed for a takeover. */
 export interface ContinuityConfig {
   readonly own: HostPort;
@@ -216,6 +224,7 @@ export interface EngineConfig {
   readonly requestHandlers: readonly RequestHandlerConfig[];
   readonly fallback?: FallbackConfig;
   readonly continuity?: ContinuityConfig;
+  readonly flowLink?: FlowLinkConfig;
   readonly metrics?: HostPort;
   /** Path of the admin unix socket. */
   readonly admin?: string;

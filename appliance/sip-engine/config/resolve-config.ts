@@ -71,6 +71,8 @@ function findConflicts(config: EngineConfig, problems: ConfigProblems): void {
     problems.add(`serviceAddresses[${index}]`, 'duplicate ID or address', 'Make both unique.');
   for (const index of findDuplicates(requestHandlers, (a, b) => a.method === b.method))
     problems.add(`requestHandlers[${index}].method`, 'duplicate method', 'Keep one handler per method.');
+  if (config.flowLink !== undefined && config.proxyKeyFile === undefined)
+    problems.add('flowLink', 'needs a key', 'Set proxyKeyFile to the same file on both nodes.');
   if (
     continuity &&
     continuity.own.host === continuity.partner.host &&

@@ -78,7 +78,7 @@ function texts(fields: Fields, field: string): readonly string[] {
 export function parseFlow(value: unknown): SipFlow {
   const fields = fieldsOf(value, 'flow');
   const protocol = oneOf(fields, 'protocol', 'udp', 'tcp', 'tls');
-  const { serverName } = fields;
+  const { serverName, edgeAddress } = fields;
   // Drop the connection ID, which belongs to the other node, and keep the protocol and addresses.
   return {
     protocol,
@@ -88,6 +88,7 @@ export function parseFlow(value: unknown): SipFlow {
     remoteAddress: text(fields, 'remoteAddress'),
     remotePort: number(fields, 'remotePort'),
     ...(typeof serverName === 'string' ? { serverName } : {}),
+    ...(typeof edgeAddress === 'string' ? { edgeAddress } : {}),
   };
 }
 

@@ -123,6 +123,15 @@ export class LocalIdentities {
     return this.#listens.find((listen) => listen.addressId === addressId && listen.protocol === protocol);
   }
 
+  /** Lists the other service addresses that listen with the flow's protocol and port. */
+  listOthers(flow: SipFlow): readonly { readonly address: string; readonly addressId: string }[] {
+    const own = this.of(flow).addressId;
+    return this.#listens.flatMap(({ protocol, port, address, addressId = UNNAMED_ADDRESS }) => {
+      const isOther = addressId !== own && addressId !== UNNAMED_ADDRESS;
+      return isOther && protocol === flow.protocol && port === flow.localPort ? [{ address, addressId }] : [];
+    });
+  }
+
   /** Checks whether the host and port are an endpoint of this engine or its partner. */
   isOurs(host: string, port: number): boolean {
     return this.#at(host, port).length > 0;

@@ -14,9 +14,11 @@ import type { EngineCommand } from '../control/control-command.js';
 import { ApplicationRouter } from '../control/application-router.js';
 import { DialogTable } from '../dialog/dialog-table.js';
 import { BindingTable } from '../flow/binding-table.js';
+import { SharedFlows, type FlowLink } from '../flow/shared-flows.js';
 import { checkMalformed, checkMessage, type CheckVerdict } from '../message/check-message.js';
 import { MessageBuilder } from '../message/message-builder.js';
 import { LimitedLog } from '../observability/limited-log.js';
+import type { MessageMonitor } from '../observability/message-monitor.js';
 import { parseSipMessage, type MalformedMessage, type ParseResult } from '../message/parse-sip-message.js';
 import type { SipMessage } from '../message/sip-message.js';
 import { findStampedVia } from '../message/via-header.js';
@@ -71,6 +73,10 @@ export interface SipEngineOptions {
   readonly resolver: OutboundRoutesOptions['resolver'];
   readonly preferredFrom: OutboundRoutesOptions['preferredFrom'];
   readonly continuity?: ContinuityPort;
+  /** The link to the partner's engine. Its events go to `sharedFlows`. */
+  readonly flowLink?: FlowLink | undefined;
+  /** Counts and traces the messages that pass through the partner. */
+  readonly monitor?: Pick<MessageMonitor, 'onReceived' | 'onSent'>;
   readonly lineRelay?: TakeoverOptions['lineRelay'];
   readonly heldMs: number;
   readonly tryingHeldMs: number;
@@ -103,6 +109,7 @@ const RESERVED_SHARE = 0.1;
 
 export class SipEngine {
   readonly proxyKey: ProxyKey;
+  readonly sharedFlows: SharedFlows;
   readonly #options: SipEngineOptions;
   readonly #context: EngineContext;
   readonly #keeper: DialogKeeper;
@@ -121,6 +128,7 @@ export class SipEngine {
     this.#options = options;
     const proxyKey = new ProxyKey(options.proxyKey ?? Buffer.from(options.rng.bytes(PROXY_KEY_BYTES)));
     this.proxyKey = proxyKey;
+    this.sharedFlows = this.#makeSharedFlows();
     this.#context = this.#makeContext(proxyKey);
     const routes = new DialogRoutes(this.#context);
     this.#keeper = new DialogKeeper(this.#context, routes);
@@ -168,7 +176,6 @@ export class SipEngine {
    *   response is 400.
    */
   receive(bytes: Buffer, flow: SipFlow, problem?: string): void {
-    this.#arrival = { flow, bytes: bytes.length, atMs: this.#options.clock.wallMs() };
     const read = parseSipMessage(bytes);
     if (read.kind === 'keep-alive') return;
     const parsed = problem === undefined ? read : asMalformed(read, problem);
@@ -274,7 +281,7 @@ export class SipEngine {
 
   connectedContacts(): readonly string[] {
     const { bindings, routes } = this.#context;
-    return [...bindings].flatMap(({ contact, flow }) =>
+    return [...bindings, ...this.sharedFlows.bindings].flatMap(({ contact, flow }) =>
       flow.isReliable && routes.isAlive(flow) ? [contact] : [],
     );
   }
@@ -296,6 +303,7 @@ export class SipEngine {
     if (flow.connectionId === undefined) return;
     this.#context.bindings.forgetConnection(flow.connectionId);
     this.#clients.onConnectionClosed(flow.connectionId);
+    this.sharedFlows.publishClosed(flow.connectionId);
   }
 
   /** Rejects new calls and resolves when no call is left or `isOver` returns true. */
@@ -331,16 +339,42 @@ export class SipEngine {
     };
   }
 
+  #makeSharedFlows(): SharedFlows {
+    const { flowLink, wire, identities, bindingsMax, clock, monitor } = this.#options;
+    return new SharedFlows({
+      link: flowLink,
+      wire,
+      identities,
+      bindingsMax,
+      clock,
+      ownBindings: () => this.#context.bindings,
+      isAlive: (flow) => this.#context.routes.isAlive(flow),
+      onSent: (bytes, flow) => monitor?.onSent(bytes, flow),
+      onReceived: (bytes, flow) => {
+        monitor?.onReceived(bytes, flow);
+        this.receive(bytes, flow);
+      },
+      onConnectionClosed: (connectionId) => {
+        this.#clients.onConnectionClosed(connectionId);
+      },
+    });
+  }
+
   #makeContext(proxyKey: ProxyKey): EngineContext {
-    const { clock, rng, log, settings, wire, flows, identities, resolver, preferredFrom } = this.#options;
+    const { clock, rng, log, settings, identities } = this.#options;
+    const { sharedFlows } = this;
     const wheel = new TimerWheel(clock);
     const router = new ApplicationRouter<EngineApplication>();
     const publisher = this.#makePublisher();
     const bindings = new BindingTable({
       clock,
       bindingsMax: this.#options.bindingsMax,
-      onRemoved: ({ addressId, contact }) => {
-        publisher.removeBinding(addressId, contact);
+      onPut: (binding) => {
+        sharedFlows.publishBinding(binding);
+      },
+      onRemoved: (binding) => {
+        publisher.removeBinding(binding.addressId, binding.contact);
+        sharedFlows.publishRemoval(binding);
       },
     });
     return {
@@ -348,7 +382,7 @@ export class SipEngine {
       rng,
       log,
       settings,
-      wire,
+      wire: sharedFlows,
       wheel,
       identities,
       router,
@@ -356,7 +390,7 @@ export class SipEngine {
       publisher,
       layer: this.#makeLayer(wheel),
       dialogs: new DialogTable(),
-      routes: new OutboundRoutes({ clock, bindings, resolver, transport: flows, preferredFrom }),
+      routes: this.#makeRoutes(bindings),
       records: new CdrWriter({ isOn: this.#options.cdrs, router, wallMs: () => clock.wallMs() }),
       names: new EngineNames(rng),
       relayMark: new RelayMark(proxyKey),
@@ -370,18 +404,34 @@ export class SipEngine {
     };
   }
 
+  #makeRoutes(bindings: BindingTable): OutboundRoutes {
+    const { clock, flows, identities, resolver, preferredFrom } = this.#options;
+    return new OutboundRoutes({
+      clock,
+      bindings,
+      partnerBindings: this.sharedFlows.bindings,
+      resolver,
+      preferredFrom,
+      holds: (address) => identities.holds(address),
+      transport: {
+        flowTo: (target, from) => flows.flowTo(target, from),
+        hasConnection: (id) => flows.hasConnection(id) || this.sharedFlows.hasConnection(id),
+      },
+    });
+  }
+
   #makePublisher(): SnapshotPublisher {
     const { continuity, heldMs, tryingHeldMs } = this.#options;
     return new SnapshotPublisher({ port: continuity, heldMs, tryingHeldMs });
   }
 
   #makeLayer(wheel: TimerWheel): TransactionLayer<SipMessage, SipFlow> {
-    const { clock, wire, transactionsMax, transactionSettings } = this.#options;
+    const { clock, transactionsMax, transactionSettings } = this.#options;
     const log = new LimitedLog(this.#options.log, clock);
     return new TransactionLayer<SipMessage, SipFlow>({
       clock,
       wheel,
-      wire,
+      wire: this.sharedFlows,
       transactionsMax,
       messages: makeMessageAccess(),
       user: this.#makeUser(),
@@ -448,7 +498,11 @@ export class SipEngine {
     return this.#arrival ?? { flow, bytes: 0, atMs: this.#options.clock.wallMs() };
   }
 
-  #accept(message: SipMessage, bytes: Buffer, flow: SipFlow): void {
+  #accept(message: SipMessage, bytes: Buffer, source: SipFlow): void {
+    // A request with our signed Route is forwarded by that Route, whatever its Request-URI names.
+    const flow = this.#relay.isRouted(message) ? source : this.sharedFlows.route(message, bytes, source);
+    if (flow === undefined) return;
+    this.#arrival = { flow, bytes: bytes.length, atMs: this.#options.clock.wallMs() };
     if (!message.isRequest) {
       if (this.#relay.takeResponse(message)) return;
       this.#context.layer.receiveResponse(message, flow);
@@ -477,7 +531,7 @@ export class SipEngine {
     const headers = (verdict.headers ?? []).map(([name, value]) => ({ name, value }));
     const toTag = this.#context.names.tag(this.#context.identities.of(flow).addressId);
     const rejection = rejectStateless(message, flow, { status, reason, headers, toTag });
-    this.#options.wire.send(rejection.bytes, rejection.flow, { onSendError: () => undefined });
+    this.#context.wire.send(rejection.bytes, rejection.flow, { onSendError: () => undefined });
   }
 
   /** Releases held requests: an application that sends in a dialog evidently knows it. */

@@ -27,6 +27,8 @@ export interface Binding {
 export interface BindingTableOptions {
   readonly clock: Clock;
   readonly bindingsMax: number;
+  /** Called when a binding is added or renewed. */
+  readonly onPut?: (binding: Binding) => void;
   /** Called when a binding expires, is replaced or is removed. */
   readonly onRemoved?: (binding: Binding) => void;
 }
@@ -110,6 +112,7 @@ export class BindingTable {
     this.#expiresMs.set(binding, clock.monotonicMs() + binding.expiresWallMs - clock.wallMs());
     this.#byHost.set(hostKey(binding.contact, binding.addressId), binding);
     if (device !== undefined) this.#byDevice.set(device, binding);
+    this.#options.onPut?.(binding);
   }
 
   remove(contact: string, addressId: string): void {

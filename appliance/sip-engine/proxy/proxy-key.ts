@@ -70,6 +70,11 @@ export class ProxyKey {
     return isSame(proof, this.originProof(parts));
   }
 
+  /** The secret of the link between the engines. */
+  get linkSecret(): Buffer {
+    return createHmac('sha256', this.#key).update('flow link').digest();
+  }
+
   #keyOf(callId: string): Buffer {
     return this.#keysOfCalls.get(callId) ?? this.#key;
   }

@@ -58,6 +58,13 @@ export class StatelessRelay {
     this.#key = key;
   }
 
+  /** Whether the message is a request in a call that an engine of this pair has proxied. */
+  isRouted(message: SipMessage): boolean {
+    if (!message.isRequest || message.to.tag === undefined || message.findLine('Route') < 0) return false;
+    const { proof } = findOwnRoutes(message, this.#context.identities);
+    return proof !== undefined && this.#isProved(message, proof);
+  }
+
   /**
    * Forwards a request if it belongs to a proxied call.
    * @param request The request with its top Via stamped.
@@ -66,9 +73,8 @@ export class StatelessRelay {
    */
   takeRequest(request: SipMessage, flow: SipFlow): boolean {
     const { identities, dialogs } = this.#context;
-    if (request.to.tag === undefined || request.findLine('Route') < 0) return false;
+    if (!this.isRouted(request)) return false;
     const own = findOwnRoutes(request, identities);
-    if (own.proof === undefined || !this.#isProved(request, own.proof)) return false;
     const next = own.next ?? request.requestUri;
     const endsHere = own.next === undefined && isHereUri(next, identities);
     if (endsHere || dialogs.findOfRequest(request) !== undefined) return false;

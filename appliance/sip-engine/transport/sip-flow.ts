@@ -15,4 +15,22 @@ export interface SipFlow extends Flow {
   readonly connectionId?: number;
   /** For an outgoing TLS connection, the name that the certificate must contain. Defaults to the remote address. */
   readonly serverName?: string;
+  /**
+   * The service address at which the peer's flow really ends, if that is not `localAddress`. It may be on the partner
+   * (shared-flows.ts).
+   */
+  readonly edgeAddress?: string;
+}
+
+/** Returns the flow as the address at which it ends sees it. */
+export function atEdge({ edgeAddress, ...flow }: SipFlow): SipFlow {
+  return { ...flow, localAddress: edgeAddress ?? flow.localAddress };
+}
+
+/** Returns the same flow for a dialog of this service address, which then appears in Via and Contact. */
+export function seenFrom(flow: SipFlow, localAddress: string): SipFlow {
+  const edge = atEdge(flow);
+  return edge.localAddress === localAddress
+    ? edge
+    : { ...edge, localAddress, edgeAddress: edge.localAddress };
 }

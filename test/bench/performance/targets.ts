@@ -91,6 +91,20 @@ export const SECTIONS: readonly Section[] = [
         unit: 'ms',
         atMost: { p99: 100 },
       },
+      {
+        source: 'scale',
+        metric: 'pairRingMs',
+        what: 'Until a free seat rings, on two nodes with all calls arriving at one',
+        unit: 'ms',
+        atMost: { p99: 200 },
+      },
+      {
+        source: 'scale',
+        metric: 'pairSharesDifferPercent',
+        what: "Difference between the shares of those two nodes' agents",
+        unit: '%',
+        atMost: { max: 10 },
+      },
     ],
   },
   {

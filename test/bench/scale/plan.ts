@@ -2,6 +2,7 @@
  * The site and the load of the scale benchmark, both in proportion to the number of agents. Reception is always busy and has
  * a long queue, while appointments and emergency have free seats. Pure.
  */
+import type { Layout } from '#cluster/base/site-layout.js';
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import { largeHospital } from '#test/support/box/large-hospital.js';
 import { accountOf } from '../hospital/plan.js';
@@ -33,8 +34,8 @@ export function planLoad(agents: number): Load {
   };
 }
 
-export function configureSite({ agents: count, freeSeats }: Load): CallConfigs {
-  const { routing, telephony } = largeHospital(count, 1, {}, 'single');
+export function configureSite({ agents: count, freeSeats }: Load, layout: Layout = 'single'): CallConfigs {
+  const { routing, telephony } = largeHospital(count, 1, {}, layout);
   const seats = telephony.seats.map((seat, index) => ({
     ...seat,
     departments: [['emergency', 'appointments'][Math.floor(index / freeSeats)] ?? 'reception'],
@@ -58,4 +59,18 @@ export function planArrivals(
       })),
     )
     .toSorted((one, other) => one.atMs - other.atMs);
+}
+
+/**
+ * Compares the calls per agent of the two nodes, in appointments, where the ACD has a choice of seats.
+ * @param rung The extension that each call has rung.
+ * @returns The difference in percent of the larger share; 100 if one node's agents got no call.
+ */
+export function compareShares({ telephony }: CallConfigs, rung: readonly string[]): number {
+  const seats = telephony.seats.filter(({ departments }) => departments.includes('appointments'));
+  const shares = Object.values(Object.groupBy(seats, ({ dispatchNode = '' }) => dispatchNode)).map(
+    (ofNode = []) =>
+      rung.filter((one) => ofNode.some(({ extension }) => extension === one)).length / ofNode.length,
+  );
+  return 100 * (1 - Math.min(...shares) / Math.max(...shares));
 }

@@ -28,6 +28,8 @@ const STEP_MS = 50;
 export class Traffic {
   /** A line for each failed call. */
   readonly failures: string[] = [];
+  /** The extension that each call has rung first. */
+  readonly rung: string[] = [];
   readonly #options: TrafficOptions;
   /** The first INVITE at a seat, by the caller's number. */
   readonly #rings = new Map<string, { readonly call: string; readonly atMs: number }>();
@@ -38,7 +40,9 @@ export class Traffic {
   constructor(options: TrafficOptions) {
     this.#options = options;
     options.phones.onEvent((event) => {
-      if (event.event === 'incoming' && !this.#rings.has(event.caller)) this.#rings.set(event.caller, event);
+      if (event.event !== 'incoming' || this.#rings.has(event.caller)) return;
+      this.#rings.set(event.caller, event);
+      this.rung.push(event.agent);
     });
   }
 

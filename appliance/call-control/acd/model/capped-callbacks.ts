@@ -108,10 +108,14 @@ function offerPool(draft: DispatchDraft, pool: Pool, due: readonly QueueEntry[])
   }
 }
 
-/** Prefers a seat that has not just missed a call, then a qualified agent, and then a seat of the callback's own node. */
+/**
+ * Prefers a seat that has not just missed a call, and then a qualified agent. Unless the nodes pool their seats, a seat of
+ * the callback's own node comes next.
+ */
 function chooseSeat(draft: DispatchDraft, entry: QueueEntry, idle: readonly Seat[]): Seat | undefined {
   const costOf = (seat: Seat): number =>
-    2 * Number(seat.isUnqualifiedForEmergencies === true) + Number(seat.dispatchNode !== entry.mediaNode);
+    2 * Number(seat.isUnqualifiedForEmergencies === true) +
+    Number(!draft.isPooled && seat.dispatchNode !== entry.mediaNode);
   const candidates = idle.filter(({ seatId }) => isAnswering(entry, seatId, draft.nowWallMs));
   return candidates.toSorted(
     (a, b) =>

@@ -4,6 +4,7 @@ import type { DepartmentSettings, DispatchSettings } from './dispatch-settings.j
 import type {
   PartnerSeatOffer,
   AwaitedEmergency,
+  Deferral,
   DispatchEffect,
   DispatchEvent,
   DispatchState,
@@ -25,12 +26,14 @@ export class DispatchDraft {
   readonly entries: RecordDraft<QueueEntry>;
   readonly seats: RecordDraft<Seat>;
   readonly asked: RecordDraft<PartnerSeatOffer>;
-  /** The seats that the partner is about to ring for its capped callbacks, keyed by entry ID. Not part of the state. */
+  readonly deferred: RecordDraft<Deferral>;
+  /** The seats that the partner is about to ring or offer, keyed by entry ID. Not part of the state. */
   readonly leftToPartner = new Map<string, string>();
   settings: DispatchSettings;
   handling: DispatchState['handling'];
   isTakingOver: boolean;
   isPartnerKnown: boolean;
+  isPooled: boolean;
   awaited: readonly AwaitedEmergency[];
   #nonRingingSeats: readonly Seat[] | undefined;
   #cachedAtChange = 0;
@@ -42,16 +45,28 @@ export class DispatchDraft {
     this.entries = new RecordDraft(state.entries);
     this.seats = new RecordDraft(state.seats);
     this.asked = new RecordDraft(state.asked);
+    this.deferred = new RecordDraft(state.deferred);
     this.handling = state.handling;
     this.isTakingOver = state.isTakingOver;
     this.isPartnerKnown = state.isPartnerKnown;
+    this.isPooled = state.isPooled;
     this.awaited = state.awaited ?? [];
   }
 
   toStep(): DispatchStep {
-    const { node, settings, handling, isTakingOver, isPartnerKnown, effects } = this;
-    const [entries, seats, asked] = [this.entries.record, this.seats.record, this.asked.record];
-    const state = { node, settings, entries, seats, handling, isTakingOver, isPartnerKnown, asked };
+    const { effects } = this;
+    const state = {
+      node: this.node,
+      settings: this.settings,
+      entries: this.entries.record,
+      seats: this.seats.record,
+      handling: this.handling,
+      isTakingOver: this.isTakingOver,
+      isPartnerKnown: this.isPartnerKnown,
+      isPooled: this.isPooled,
+      deferred: this.deferred.record,
+      asked: this.asked.record,
+    };
     return { state: this.awaited.length === 0 ? state : { ...state, awaited: this.awaited }, effects };
   }
 

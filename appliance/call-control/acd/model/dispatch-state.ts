@@ -18,9 +18,10 @@
  * - everywhere: an emergency that its first seat did not answer, or for which no seat is ready. Every logged-in seat
  *   that is not in a call rings, pre-empting ordinary calls.
  *
- * Both nodes dispatch (ADR 15). Each knows the callers of both and offers its own seats to the first caller overall.
- * The node with the caller's media decides: it rings its own seats immediately, and the partner's when the partner
- * offers them (partner-events.ts). Emergencies ring any seat without asking.
+ * Both nodes dispatch (ADR 15). Each knows the callers and seats of both, matches them in the same order, and offers
+ * those of its own seats that the matching uses (ADR 181). The node with the caller's media decides: it rings its own
+ * seats immediately, and the partner's when the partner offers them (partner-events.ts). Emergencies ring any seat
+ * without asking.
  *
  * An entry with `callback` holds the position of a caller who will be called back. It gets no announcements, has no
  * maximum wait, and is skipped until `dueWallMs`. Most emergency callbacks ring one seat at a time (capped-callbacks.ts).
@@ -56,8 +57,8 @@ const TRANSIENT_SKIP_MS = 1000;
 const TAKEOVER_SKIP_MS = 200;
 
 export function openDispatch(node: string, settings: DispatchSettings): DispatchState {
-  const nothing = { entries: {}, seats: {}, handling: {}, asked: {} };
-  return { node, settings, ...nothing, isTakingOver: false, isPartnerKnown: false };
+  const nothing = { entries: {}, seats: {}, handling: {}, asked: {}, deferred: {} };
+  return { node, settings, ...nothing, isTakingOver: false, isPartnerKnown: false, isPooled: false };
 }
 
 /**

@@ -21,6 +21,13 @@ export interface DispatchState {
   /** Whether the partner has sent its full state and is sending updates. */
   readonly isPartnerKnown: boolean;
   /**
+   * Whether both nodes choose among the seats of both (ADR 181). False while the partner is unknown or runs release 1.4,
+   * when each node prefers its own seats.
+   */
+  readonly isPooled: boolean;
+  /** The calls whose best seat is one that the partner dispatches, keyed by call ID. */
+  readonly deferred: Readonly<Record<string, Deferral>>;
+  /**
    * Local seats that have been offered to the partner's callers, keyed by seat ID. They ring for no other call
    * meanwhile.
    */
@@ -30,6 +37,11 @@ export interface DispatchState {
 export interface AwaitedEmergency {
   readonly callId: string;
   readonly sinceWallMs: number;
+}
+
+export interface Deferral {
+  /** The call gets a local seat if the partner has not provided one by this time. */
+  readonly untilWallMs: number;
 }
 
 export interface PartnerSeatOffer {
@@ -122,7 +134,7 @@ export type DispatchEvent =
   /** The department's handling times as measured by the partner. */
   | { readonly kind: 'partnerHandled'; readonly departmentId: string; readonly times: HandlingTimes }
   /** The partner has sent all its entries and seats. */
-  | { readonly kind: 'partnerSynced' }
+  | { readonly kind: 'partnerSynced'; readonly isPooled?: boolean }
   /** The partner's entries are no longer known; its seats keep their last known state. */
   | { readonly kind: 'partnerLost' }
   /** The takeover of an address's callers has started or finished. */

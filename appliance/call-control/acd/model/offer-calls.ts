@@ -10,7 +10,10 @@ import { isAtWork, isFree, type Seat } from './seat.js';
 import { chooseUnattendedPhones } from './unattended-phones.js';
 
 interface FreeSeats {
-  readonly seats: readonly Seat[];
+  /** The seats that this node dispatches. */
+  readonly own: readonly Seat[];
+  /** Those, and the partner's if the nodes pool their seats. */
+  readonly pooled: readonly Seat[];
   /** How many emergency seats ordinary calls may use. */
   readonly spare: number;
 }
@@ -19,6 +22,13 @@ const seatsOfDepartment = lookupBy(({ departmentIds }: Seat) => departmentIds);
 
 /** Processes the calls in queue order, re-reading each entry when its turn comes. */
 export function offerCalls(draft: DispatchDraft): void {
+  const stale = new Set(Object.keys(draft.deferred.record));
+  offerInOrder(draft, stale);
+  for (const callId of stale) draft.deferred.delete(callId);
+}
+
+/** @param stale The deferred calls. Those whose best seat is still the partner's are removed from it. */
+function offerInOrder(draft: DispatchDraft, stale: Set<string>): void {
   const entries = draft.entries.values();
   if (!entries.some((entry) => entry.emergency !== undefined || isWaiting(draft, entry))) return;
   const listDue = (isIncluded: (entry: QueueEntry) => boolean): readonly QueueEntry[] => {
@@ -36,17 +46,44 @@ export function offerCalls(draft: DispatchDraft): void {
   if (draft.isTakingOver) return;
   let free = findFreeSeats(draft);
   // Hundreds of calls may wait for one department while others have free seats. They are neither sorted nor tried.
-  const served = new Set(free.seats.flatMap(({ departmentIds }) => departmentIds));
+  const served = new Set(free.pooled.flatMap(({ departmentIds }) => departmentIds));
   for (const { callId } of listDue((one) => one.emergency === undefined && served.has(one.departmentId))) {
+    if (free.own.length === 0) return;
     const entry = draft.entries.get(callId);
-    if (entry !== undefined && isWaiting(draft, entry) && offerOrdinary(draft, entry, free))
-      free = findFreeSeats(draft);
+    if (entry === undefined || !isWaiting(draft, entry)) continue;
+    const partnerSeat = findBetterPartnerSeat(draft, entry, free);
+    if (partnerSeat !== undefined) stale.delete(callId);
+    const isDeferred = partnerSeat !== undefined && deferToPartner(draft, callId, partnerSeat);
+    if (isDeferred || offerOrdinary(draft, entry, free)) free = findFreeSeats(draft);
   }
 }
 
 function findFreeSeats(draft: DispatchDraft): FreeSeats {
   const spare = draft.countSpare();
-  return { seats: listOrdinarySeats(draft.nonRingingSeats(), spare), spare };
+  const own = listOrdinarySeats(draft.nonRingingSeats(), spare);
+  const pooled = draft.isPooled ? listOrdinarySeats(draft.reachableNonRingingSeats(), spare) : own;
+  return { own, pooled, spare };
+}
+
+/** Returns the best seat of the pair for an ordinary call, if the partner dispatches it. Ring-all has no best seat. */
+function findBetterPartnerSeat(draft: DispatchDraft, entry: QueueEntry, free: FreeSeats): Seat | undefined {
+  if (!draft.isPooled || draft.departmentOf(entry)?.strategy === 'ringAll') return undefined;
+  const [best] = chooseAmong(draft, entry, free.pooled, free.spare);
+  return best?.dispatchNode === draft.node ? undefined : best;
+}
+
+/**
+ * Leaves a call to the partner, which makes the same choice and provides its seat. The two views may differ, or the
+ * partner may have failed, so the call waits no longer than for the answer to an offer.
+ * @returns Whether the call still waits.
+ */
+function deferToPartner(draft: DispatchDraft, callId: string, { seatId }: Seat): boolean {
+  const known = draft.deferred.get(callId);
+  if (known === undefined)
+    draft.deferred.set(callId, { untilWallMs: draft.nowWallMs + PARTNER_OFFER_TIMEOUT_MS });
+  else if (known.untilWallMs <= draft.nowWallMs) return false;
+  draft.leftToPartner.set(callId, seatId);
+  return true;
 }
 
 /**
@@ -71,20 +108,25 @@ function isWaiting(draft: DispatchDraft, entry: QueueEntry): boolean {
  * @returns Whether any seat was offered.
  */
 function offerOrdinary(draft: DispatchDraft, entry: QueueEntry, free: FreeSeats): boolean {
-  const candidates = seatsOfDepartment(free.seats, entry.departmentId);
   const department = draft.departmentOf(entry);
-  if (department === undefined || candidates.length === 0) return false;
-  const { strategy, ringMs } = department;
-  const seats = chooseSeats({
-    entry: withAvailableSkills(draft, entry),
-    seats: candidates,
-    strategy,
-    spare: free.spare,
-    nowWallMs: draft.nowWallMs,
-  });
-  if (draft.isOurs(entry)) ring(draft, entry, seats, ringMs);
+  if (department === undefined) return false;
+  const seats = chooseAmong(draft, entry, free.own, free.spare);
+  if (draft.isOurs(entry)) ring(draft, entry, seats, department.ringMs);
   else for (const { seatId } of seats) offerToPartner(draft, entry.callId, seatId);
   return seats.length > 0;
+}
+
+function chooseAmong(
+  draft: DispatchDraft,
+  entry: QueueEntry,
+  free: readonly Seat[],
+  spare: number,
+): readonly Seat[] {
+  const seats = seatsOfDepartment(free, entry.departmentId);
+  const strategy = draft.departmentOf(entry)?.strategy;
+  if (strategy === undefined || seats.length === 0) return [];
+  const skilled = withAvailableSkills(draft, entry);
+  return chooseSeats({ entry: skilled, seats, strategy, spare, nowWallMs: draft.nowWallMs });
 }
 
 const skillsBySeats = new WeakMap<readonly Seat[], Map<string, ReadonlySet<string>>>();
@@ -123,11 +165,7 @@ function ring(draft: DispatchDraft, entry: QueueEntry, seats: readonly Seat[], r
  * Whether another seat is free, here or on the partner, which offers its seat as soon as nothing rings for the caller.
  */
 export function isAnotherFree(draft: DispatchDraft, entry: QueueEntry): boolean {
-  const strategy = draft.departmentOf(entry)?.strategy;
-  if (strategy === undefined) return false;
-  const [seats, spare] = [draft.reachableNonRingingSeats(), draft.countSpare()];
-  const skilled = withAvailableSkills(draft, entry);
-  return chooseSeats({ entry: skilled, seats, strategy, spare, nowWallMs: draft.nowWallMs }).length > 0;
+  return chooseAmong(draft, entry, draft.reachableNonRingingSeats(), draft.countSpare()).length > 0;
 }
 
 function offerToPartner(draft: DispatchDraft, callId: string, seatId: string): void {
@@ -159,8 +197,9 @@ function firstSeat(draft: DispatchDraft, entry: QueueEntry, ringing: readonly Se
   const { nowWallMs } = draft;
   const nonRinging = draft.nonRingingSeats();
   const partners = draft.nonRingingPartnerSeats();
+  const preferred = draft.isPooled ? [...nonRinging, ...partners] : nonRinging;
   const choose = (isSuitable: (seat: Seat) => boolean): Seat | undefined =>
-    chooseEmergencySeat(entry, nonRinging.filter(isSuitable), nowWallMs) ??
+    chooseEmergencySeat(entry, preferred.filter(isSuitable), nowWallMs) ??
     // The partner's seat is rung without asking (continuity rule 19a). At worst it is busy and the next seat rings.
     chooseEmergencySeat(entry, partners.filter(isSuitable), nowWallMs);
   return (

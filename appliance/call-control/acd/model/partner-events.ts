@@ -49,9 +49,11 @@ export function applyPartner(draft: DispatchDraft, event: PartnerEvent): void {
       break;
     case 'partnerSynced':
       draft.isPartnerKnown = true;
+      draft.isPooled = event.isPooled ?? false;
       break;
     case 'partnerLost':
       draft.isPartnerKnown = false;
+      draft.isPooled = false;
       draft.asked.clear();
       for (const entry of draft.entries.values())
         if (!draft.isOurs(entry)) draft.entries.delete(entry.callId);

@@ -183,6 +183,7 @@ export function nextDispatchDeadline(state: DispatchState, nowWallMs: number): n
   for (const entry of Object.values(state.entries))
     for (const wallMs of deadlinesOf(entry, state)) consider(wallMs);
   for (const { untilWallMs } of Object.values(state.asked)) consider(untilWallMs);
+  for (const { untilWallMs } of Object.values(state.deferred)) consider(untilWallMs);
   return nextWallMs === Infinity ? undefined : nextWallMs;
 }
 

@@ -8,6 +8,7 @@ import { parseDialogSnapshot, writeDialogSnapshot } from '../../dialog/dialog-sn
 import { parseNameAddress } from '../../message/name-address.js';
 import { ignoringSyntax } from '../../message/sip-syntax-error.js';
 import { parseSipUri } from '../../message/sip-uri.js';
+import { seenFrom } from '../../transport/sip-flow.js';
 import type { DialogKeeper } from '../dialogs/dialog-keeper.js';
 import type { EngineApplication, EngineContext } from '../engine-context.js';
 import { contactUri, HOME_PARAM } from '../local-identity.js';
@@ -43,7 +44,7 @@ export class DialogHandover {
     if (known !== undefined) publisher.removeDialog(known);
     const dialog = known ?? resumeDialog(fields);
     dialog.addressId = addressId;
-    dialog.flow = { ...dialog.flow, localAddress: address.address, localPort: address.port };
+    dialog.flow = { ...seenFrom(dialog.flow, address.address), localPort: address.port };
     dialog.pending.route = undefined;
     const shown = ignoringSyntax(() => parseSipUri(parseNameAddress(dialog.localContact, 'Contact').uri));
     const { scheme = 'sip', user } = shown ?? {};

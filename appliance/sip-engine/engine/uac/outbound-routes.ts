@@ -11,7 +11,7 @@ import { ignoringSyntax } from '../../message/sip-syntax-error.js';
 import type { SipMessage } from '../../message/sip-message.js';
 import { parseSipUri, type SipUri } from '../../message/sip-uri.js';
 import { defaultPort } from '../../resolve/next-hop.js';
-import type { SipFlow, SipProtocol } from '../../transport/sip-flow.js';
+import { seenFrom, type SipFlow, type SipProtocol } from '../../transport/sip-flow.js';
 import { findContact } from '../dialogs/make-dialog.js';
 
 export interface ResolvedTarget {
@@ -38,6 +38,10 @@ export interface FlowSource {
 export interface OutboundRoutesOptions {
   readonly clock: Clock;
   readonly bindings: BindingTable;
+  /** The phones that are registered at the partner. Their flows are used only if the phone has none to this node. */
+  readonly partnerBindings: BindingTable;
+  /** Whether a service address is on this node. */
+  readonly holds: (address: string) => boolean;
   readonly resolver: TargetResolver;
   readonly transport: FlowSource;
   /** Returns the default source address: one that this node currently holds. */
@@ -74,8 +78,8 @@ export class OutboundRoutes {
 
   /** Returns flows to all addresses of the URI's host, in the order to try them (RFC 3263 4.3). */
   findFlows(uri: string, from?: string): readonly SipFlow[] | Promise<readonly SipFlow[]> {
-    const registered = this.#chooseAlive(this.#options.bindings.findAll(uri), from);
-    if (registered !== undefined) return [this.#sentFrom(registered, from)];
+    const registered = this.#findRegistered((bindings) => bindings.findAll(uri), from);
+    if (registered !== undefined) return [registered];
     const parsed = ignoringSyntax(() => parseSipUri(uri));
     if (parsed === undefined) return [];
     const targets = this.#options.resolver.resolve(parsed);
@@ -107,10 +111,9 @@ export class OutboundRoutes {
    * connection is unusable (RFC 5626 5.3).
    */
   findReconnected(uri: string, from: string): SipFlow | undefined {
-    const { bindings } = this.#options;
-    const known = [...bindings.findAll(uri), ...bindings.findAllOfHost(uri)];
-    return this.#chooseAlive(
-      known.filter(({ flow }) => flow.isReliable),
+    return this.#findRegistered(
+      (bindings) =>
+        [...bindings.findAll(uri), ...bindings.findAllOfHost(uri)].filter(({ flow }) => flow.isReliable),
       from,
     );
   }
@@ -149,19 +152,25 @@ export class OutboundRoutes {
     return this.#options.transport.flowTo(target, { address: flow.localAddress });
   }
 
-  #chooseAlive(bindings: readonly Binding[], from: string | undefined): SipFlow | undefined {
-    const flows = bindings.flatMap(({ flow }) => (this.isAlive(flow) ? [flow] : []));
-    return flows.find(({ localAddress }) => localAddress === from) ?? flows[0];
-  }
-
   /**
-   * Changes the source address of a UDP flow, since phones accept datagrams from any of our addresses. A connection's
-   * source is fixed.
+   * Returns a registered flow as `from` sees it. The phone thus gets the request on the flow that it opened, which is all
+   * that NAT, a firewall or the phone itself may admit, while the dialog belongs to the address of its call.
    */
-  #sentFrom(flow: SipFlow, from: string | undefined): SipFlow {
-    if (from === undefined || from === flow.localAddress || flow.protocol !== 'udp') return flow;
-    const { protocol, remoteAddress: address, remotePort: port } = flow;
-    return this.#options.transport.flowTo({ protocol, address, port }, { address: from }) ?? flow;
+  #findRegistered(
+    find: (bindings: BindingTable) => readonly Binding[],
+    from: string | undefined,
+  ): SipFlow | undefined {
+    const { bindings, partnerBindings, holds, preferredFrom } = this.#options;
+    // A binding outlives the move of its address, and only the node that has the address can use the flow.
+    const flows = [
+      ...find(bindings).filter(({ flow }) => holds(flow.localAddress)),
+      ...find(partnerBindings).filter(({ flow }) => !holds(flow.localAddress)),
+      ...find(bindings).filter(({ flow }) => !flow.isReliable),
+    ].flatMap(({ flow }) => (this.isAlive(flow) ? [flow] : []));
+    const flow = flows.find(({ localAddress }) => localAddress === from) ?? flows[0];
+    if (flow === undefined) return undefined;
+    const address = from ?? (holds(flow.localAddress) ? flow.localAddress : preferredFrom(flow.protocol));
+    return seenFrom(flow, address ?? flow.localAddress);
   }
 
   /** @param host The URI's host. A TLS server must prove this name, not the one it resolved to (RFC 5922 4). */

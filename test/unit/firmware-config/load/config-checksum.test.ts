@@ -21,7 +21,7 @@ const node = parseNode({ version: 1, nodeId: 'a', paths: {} });
 const { telephony, routing } = parseExampleCalls(site);
 
 /** Digest of the schemas at the last increment of `SCHEMA_RELEASE`. */
-const SCHEMAS_OF_RELEASE = '6e846acdf5e25d75';
+const SCHEMAS_OF_RELEASE = 'f775fdcc32812c9c';
 
 async function writeConfigs(t: TestContext, siteText: string, nodeText: string): Promise<string[]> {
   const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));

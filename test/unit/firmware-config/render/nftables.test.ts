@@ -118,7 +118,12 @@ spec('the packet filter', (it) => {
       rtp: { portMin: 20_000, portMax: 29_999 },
     });
     const text = rules('a', other);
-    for (const expected of ['udp dport 5070', '20000-29999 goto media', 'dport { 7381, 7444 }', '4001, 5002'])
+    for (const expected of [
+      'udp dport 5070',
+      '20000-29999 goto media',
+      'dport { 7381, 7444, 7448 }',
+      '4001, 5002',
+    ])
       assert.ok(text.includes(expected));
   });
 });

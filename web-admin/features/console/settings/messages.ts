@@ -38,6 +38,7 @@ export const messages = {
   'portName.redisLink': { en: 'Call state replication', zh: '通话状态复制' },
   'portName.nodeLink': { en: 'Link between nodes', zh: '节点间链路' },
   'portName.callLink': { en: 'Call control link', zh: '呼叫控制链路' },
+  'portName.sipLink': { en: 'SIP engine link', zh: 'SIP 引擎链路' },
   'portName.panel': { en: 'Panel', zh: '管理面板' },
   'portName.public': { en: 'Web chat and surveys', zh: '在线咨询与满意度调查' },
   'portName.partner': { en: 'Data-sharing API', zh: '数据共享接口' },

@@ -12,6 +12,7 @@ import { LocalIdentities } from '#appliance/sip-engine/engine/local-identity.js'
 import type { ResolvedTarget } from '#appliance/sip-engine/engine/uac/outbound-routes.js';
 import { SipEngine } from '#appliance/sip-engine/engine/sip-engine.js';
 import type { Identify, RequestGate } from '#appliance/sip-engine/engine/uas/new-requests.js';
+import type { FlowLink } from '#appliance/sip-engine/flow/shared-flows.js';
 import { parseSipMessage } from '#appliance/sip-engine/message/parse-sip-message.js';
 import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
 import type { SipFlow, SipProtocol } from '#appliance/sip-engine/transport/sip-flow.js';
@@ -58,6 +59,7 @@ export interface BenchOptions {
   readonly seed?: string;
   readonly settings?: Partial<EngineSettings>;
   readonly continuity?: ContinuityPort;
+  readonly flowLink?: FlowLink;
   readonly heldMs?: number;
   readonly tryingHeldMs?: number;
   readonly cdrs?: boolean;
@@ -133,6 +135,7 @@ export class EngineBench {
       },
       resolver: { resolve: ({ host, port, params }) => this.#resolve(host, port, params['transport']) },
       preferredFrom: () => [ADDRESS_A, ADDRESS_B].find((address) => options.isHeld?.(address) ?? true),
+      flowLink: options.flowLink,
       heldMs: options.heldMs ?? 30,
       tryingHeldMs: options.tryingHeldMs ?? 150,
       ...(options.continuity === undefined ? {} : { continuity: options.continuity }),
