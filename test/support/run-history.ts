@@ -7,9 +7,9 @@ import { UsageError } from './run-options.js';
 import type { FileVerdict } from './run-verdict.js';
 import type { CaseResult } from './test-result.js';
 
-/** Both are relative to the project, and hold a `RunRecord` as JSON. Git ignores only the first. */
+/** Both are relative to the project, and hold a `RunRecord` as JSON. */
 export const HISTORY_FILE = 'artefacts/test-history.json';
-export const RELEASE_RECORD_FILE = 'test/release-record.json';
+export const RELEASE_RECORD_FILE = 'artefacts/release-record.json';
 
 export interface RecordedTry {
   /** See `RunHistory.commit`. */
@@ -37,8 +37,7 @@ const HASH_LENGTH = 12;
 
 function findCommit(root: string): string | undefined {
   const git = (...args: string[]): string | undefined => {
-    const code = ['--', '.', `:(exclude)${RELEASE_RECORD_FILE}*`];
-    const { status, stdout } = spawnSync('git', [...args, ...code], { cwd: root, encoding: 'utf8' });
+    const { status, stdout } = spawnSync('git', args, { cwd: root, encoding: 'utf8' });
     return status === 0 ? stdout : undefined;
   };
   const head = git('rev-list', '-1', 'HEAD')?.slice(0, HASH_LENGTH);
@@ -58,7 +57,7 @@ function findCommit(root: string): string | undefined {
 
 export class RunHistory {
   /**
-   * The last commit that changed more than the release record, followed by `+` and a hash of any uncommitted changes.
+   * The commit, followed by `+` and a hash of any uncommitted changes.
    * Undefined outside a git checkout. It is read once, because the run tests what was built at its start.
    */
   readonly commit: string | undefined;

@@ -5,66 +5,86 @@ import type { Statistic } from './targets.js';
 export interface Figures {
   /** Returns a figure in milliseconds as seconds, with the unit. */
   readonly seconds: (name: string, statistic: Statistic, msPerUnit?: number) => string;
-  readonly number: (name: string, statistic: Statistic) => string;
+  readonly number: (name: string, statistic: Statistic | 'n') => string;
 }
 
 const PACKET_MS = 20;
 
-function tableOf(...rows: readonly (readonly [string, string])[]): string {
+function tableOf(...rows: readonly (readonly [string, string, string])[]): string {
   const [head = '', ...body] = rows.map((cells) => `| ${cells.join(' | ')} |`);
-  return [head, '| --- | --- |', ...body].join('\n');
+  return [head, '| --- | --- | --- |', ...body].join('\n');
 }
 
 function renderWaits({ seconds, number }: Figures): string {
   const usually = (name: string, tail: 'p95' | 'p99'): string =>
     `Usually ${seconds(name, 'median')}, and ${tail.slice(1)} times in 100 within ${seconds(name, tail)}`;
   return tableOf(
-    ['Situation', 'Measured'],
-    ["An agent waits for the caller's record in the busiest hour", usually('hospital.screenPopMs', 'p95')],
-    ['An agent clicks something in that hour', usually('hospital.apiMs', 'p99')],
-    ['A patient sends a chat message in that hour', usually('hospital.chatDeliveryMs', 'p95')],
-    ['An agent books an appointment', usually('desk.bookingMs', 'p95')],
+    ['Situation', 'Measured', 'Benchmark'],
+    [
+      "An agent waits for the caller's record in the busiest hour",
+      usually('hospital.screenPopMs', 'p95'),
+      '`hospital`',
+    ],
+    ['An agent clicks something in that hour', usually('hospital.apiMs', 'p99'), '`hospital`'],
+    ['A patient sends a chat message in that hour', usually('hospital.chatDeliveryMs', 'p95'), '`hospital`'],
+    ['An agent books an appointment', usually('desk.bookingMs', 'p95'), '`desk`'],
     [
       'An emergency call arrives among three times as many calls as the agents can take',
       `${number('surge.emergencyWithin10s', 'min')}% ring within 10 s`,
+      '`surge`',
     ],
     [
       'A node loses power during a conversation',
-      `${number('takeover.lostEstablished', 'max')} calls lost. The audio pauses for ${seconds('takeover.mediaGapPackets', 'median', PACKET_MS)}, ` +
+      `${number('takeover.lostEstablished', 'max')} calls lost in ${number('takeover.lostEstablished', 'n')} failures. The audio pauses for ${seconds('takeover.mediaGapPackets', 'median', PACKET_MS)}, ` +
         `and for ${seconds('takeover.srtpAgedGapMs', 'median')} in an encrypted call.`,
+      '`takeover`',
     ],
     [
       'The whole site is lost, and two people promote the DR site',
       `The first call is answered after ${seconds('dr.firstCallMs', 'max')}, or ${seconds('aged.firstCallMs', 'max')} with a year of calls`,
+      '`dr`, `aged`',
     ],
-    ["A supervisor searches a year of calls for a patient's number", usually('aged.numberSearchMs', 'p95')],
+    [
+      "A supervisor searches a year of calls for a patient's number",
+      usually('aged.numberSearchMs', 'p95'),
+      '`aged`',
+    ],
     [
       'The nodes are upgraded during 20 calls',
       `${number('lifecycle.upgradeDroppedCalls', 'max')} calls dropped`,
+      '`lifecycle`',
     ],
   );
 }
 
 function renderCapacity({ number }: Figures): string {
   return tableOf(
-    ['One node on two cores', 'Measured'],
+    ['One node on two cores', 'Measured', 'Benchmark'],
     [
       'The busiest hour, with 1,000 calls',
       `65 agents, ${number('hospital.recordedCalls', 'median')} calls at a time recorded in G.711, 20 chats and 5 HL7 messages a second, ` +
         `with ${number('hospital.failedCalls', 'max')} failed calls and ${number('hospital.failedSamples', 'max')} failed requests`,
+      '`hospital`',
+    ],
+    [
+      '300 agents, with sparse audio and no recording',
+      `A free seat rings within ${number('scale.ringMs', 'p99')} ms, 99 times in 100`,
+      '`scale`',
     ],
     [
       'HL7 messages a second on one connection, [unless the DR node leads the store](integrator/hl7.md#message-rate)',
       number('his.hl7PerSecond', 'median'),
+      '`his`',
     ],
-    ['SMS a second', number('channels.smsPerSecond', 'median')],
+    ['SMS a second', number('channels.smsPerSecond', 'median'), '`channels`'],
     [
       'Recording 100 calls',
       `${number('recording.recorderCoresAt100Opus', 'median')} cores and ${number('recording.mbPerHourWithFallback', 'median')} MB for each hour of a call in Opus, ` +
         `which fell back to G.711 for ${number('recording.opusFallbackPercent', 'median')}% of the audio; ` +
         `${number('recording.recorderCoresAt100', 'median')} cores and ${number('recording.mbPerHourG711', 'median')} MB in G.711`,
+      '`recording`',
     ],
-    ['Memory with 100 calls', `${number('asterisk.nodePssMiB', 'max')} MiB`],
+    ['Memory with 100 calls', `${number('asterisk.nodePssMiB', 'max')} MiB`, '`asterisk`'],
   );
 }
 
@@ -80,6 +100,7 @@ const UNMEASURED = `- **A pair in the busiest hour.** Two nodes, the callers and
 export function renderOverview(figures: Figures): string {
   return [
     '## What people wait for',
+    'To repeat a measurement, run `npm run bench -- NAME` with the name of its benchmark.',
     renderWaits(figures),
     NOTES,
     '## What one node carries',

@@ -1,9 +1,10 @@
-/** Entry point of `npm run performance -- [FILE...]`: records the `--json` output of runs, and writes docs/performance.md. */
-import { readFileSync, statSync, writeFileSync } from 'node:fs';
+/** Entry point of `npm run performance -- [FILE...]`: records the `--json` output of runs, and writes docs/performance.md and the report of all targets. */
+import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import process from 'node:process';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { renderOverview } from './overview.js';
-import { PAGE_PATH, renderPage } from './page.js';
+import { PAGE_PATH, renderPage, renderReport, REPORT_PATH } from './page.js';
 import { readResults, recordRun } from './results.js';
 import { SECTIONS } from './targets.js';
 
@@ -18,5 +19,8 @@ for (const file of process.argv.slice(2)) {
     process.exitCode = 1;
   }
 }
-writeFileSync(PAGE_PATH, renderPage(SECTIONS, readResults(), renderOverview));
-process.stdout.write(`wrote ${PAGE_PATH}\n`);
+const results = readResults();
+writeFileSync(PAGE_PATH, renderPage(SECTIONS, results, renderOverview));
+mkdirSync(dirname(REPORT_PATH), { recursive: true });
+writeFileSync(REPORT_PATH, renderReport(SECTIONS, results));
+process.stdout.write(`wrote ${PAGE_PATH} and ${REPORT_PATH}\n`);

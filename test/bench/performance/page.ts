@@ -1,10 +1,11 @@
-/** Renders docs/performance.md from the targets and the recorded results. Pure. */
+/** Renders docs/performance.md and the report of all targets from the recorded results. Pure. */
 import { projectRoot } from '#test/support/project-files.js';
 import type { Figures } from './overview.js';
 import type { RecordedFigure, Results } from './results.js';
 import type { Section, Statistic, Target } from './targets.js';
 
 export const PAGE_PATH = `${projectRoot}/docs/performance.md`;
+export const REPORT_PATH = `${projectRoot}/artefacts/performance-targets.md`;
 
 type Verdict = 'Met' | 'Missed' | 'Too few trials' | 'Not measured' | 'Not measurable here';
 
@@ -12,12 +13,15 @@ const STATISTICS: readonly Statistic[] = ['min', 'median', 'p95', 'p99', 'max'];
 
 const COMPARISON_TRIALS = 5;
 
+const COLUMNS = ['Figure', 'Target', 'Result', 'Status', 'Date'];
+
 const INTRODUCTION = `All figures are from the [lab](developer/lab.md), on one virtual machine with 2 cores and 24 GiB that the nodes share with the simulated phones, carrier and users.
 Its speed varies by a factor of about two from day to day. **Nothing has been measured on dedicated servers or in a hospital yet.**`;
 
-const TARGETS_TEXT = `The rest of this page lists every target, including those that are missed. The median is the middle sample; 95% of the samples are within the p95, and 99% within the p99.
-A quick run has fewer samples, and gives rough figures. [Benchmarks](developer/benchmarks.md#recording-a-result) explains how to repeat a measurement, and
-[CPU profile](developer/cpu-profile.md) where the time goes.`;
+const REPORT_TEXT = `The median is the middle sample; 95% of the samples are within the p95, and 99% within the p99. A quick run has fewer samples, and gives rough figures.`;
+
+const MISSED_TEXT = `\`npm run performance\` writes every target with its result to \`artefacts/performance-targets.md\`, and [Benchmarks](developer/benchmarks.md) explains how to
+repeat a measurement. These targets are missed:`;
 
 function quantityText(value: number, unit = ''): string {
   const digits = value.toLocaleString(
@@ -94,31 +98,44 @@ function commandOf(source: string): string {
     : `npm run bench -- ${source}`;
 }
 
-function renderRow(target: Target, results: Results): string {
+/** Returns the figure's name, its target, its result, its verdict and the date of its run. */
+function cellsOf(target: Target, results: Results): string[] {
   const figure = results[target.source]?.[target.metric];
   const verdict = decideVerdict(target, figure);
-  const cells = [
+  return [
     target.what,
     targetText(target),
     figure === undefined ? '' : resultText(target, figure) + withIdleText(target, results),
     [verdict === 'Met' ? verdict : `**${verdict}**`, target.unmeasurable].filter(Boolean).join(': '),
     figure === undefined ? '' : `${figure.date}${figure.quick ? ', quick' : ''}`,
   ];
-  return `| ${cells.join(' | ')} |`;
 }
 
-function renderSection({ title, text, targets }: Section, results: Results): string {
+/** @param columns The leading columns of `COLUMNS` that the table has. */
+function renderSection(
+  { title, text, targets }: Section,
+  results: Results,
+  columns: readonly string[],
+): string {
   const sources = [...new Set(targets.map(({ source }) => source))].filter((source) => source !== 'tests');
+  const rows = [columns, columns.map(() => '---'), ...targets.map((target) => cellsOf(target, results))];
   return [
-    `### ${title}`,
+    `## ${title}`,
     text,
-    [
-      '| Figure | Target | Result | Status | Date |',
-      '| --- | --- | --- | --- | --- |',
-      ...targets.map((target) => renderRow(target, results)),
-    ].join('\n'),
+    rows.map((cells) => `| ${cells.slice(0, columns.length).join(' | ')} |`).join('\n'),
     `Measured by ${sources.map((source) => `\`${commandOf(source)}\``).join(', ')}.`,
   ].join('\n\n');
+}
+
+function renderMissed(sections: readonly Section[], results: Results): string {
+  return sections
+    .flatMap(({ title, targets }) => {
+      const missed = targets.filter(
+        (target) => decideVerdict(target, results[target.source]?.[target.metric]) === 'Missed',
+      );
+      return missed.length === 0 ? [] : [`- **${title}.** ${missed.map(({ what }) => what).join('. ')}.`];
+    })
+    .join('\n');
 }
 
 function renderSummary(sections: readonly Section[], results: Results): string {
@@ -137,7 +154,7 @@ function renderSummary(sections: readonly Section[], results: Results): string {
 }
 
 function figuresOf(results: Results): Figures {
-  const get = (name: string, statistic: Statistic): number => {
+  const get = (name: string, statistic: Statistic | 'n'): number => {
     const [source = '', metric = ''] = name.split('.');
     const value = results[source]?.[metric]?.[statistic];
     if (value === undefined) throw new RangeError(`the results lack the ${statistic} of ${name}`);
@@ -160,10 +177,26 @@ export function renderPage(
     '<!-- Generated by "npm run performance" from test/bench/performance and test/bench/results. Do not edit. -->',
     INTRODUCTION,
     renderOverview(figuresOf(results)),
-    '## All targets',
-    TARGETS_TEXT,
-    renderSummary(sections, results),
-    ...sections.map((section) => renderSection(section, results)),
+    ...sections
+      .filter(({ isOnPage }) => isOnPage)
+      .map((section) => renderSection(section, results, COLUMNS.slice(0, COLUMNS.indexOf('Date')))),
+    '## Missed targets',
+    MISSED_TEXT,
+    renderMissed(
+      sections.filter(({ isOnPage }) => !isOnPage),
+      results,
+    ),
   ];
   return `${parts.join('\n\n')}\n`;
+}
+
+/** Returns every target with its latest result. The links of the sections are changed to lead from artefacts/. */
+export function renderReport(sections: readonly Section[], results: Results): string {
+  const parts = [
+    '# Performance targets',
+    REPORT_TEXT,
+    renderSummary(sections, results),
+    ...sections.map((section) => renderSection(section, results, COLUMNS)),
+  ];
+  return `${parts.join('\n\n').replaceAll(/\]\((?!#)/g, '](../docs/')}\n`;
 }

@@ -1,4 +1,4 @@
-/** The performance targets, in the order of docs/performance.md. Run `npm run performance` after a change. */
+/** The performance targets, in the order of their report. Run `npm run performance` after a change. */
 
 export type Statistic = 'min' | 'median' | 'p95' | 'p99' | 'max';
 
@@ -26,6 +26,8 @@ export interface Section {
   readonly title: string;
   /** The conditions of the measurement, in Markdown. Results belong in test/bench/results. */
   readonly text: string;
+  /** Whether docs/performance.md has the whole table. Of the other sections it names only the missed targets. */
+  readonly isOnPage?: true;
   readonly targets: readonly Target[];
 }
 
@@ -306,12 +308,13 @@ export const SECTIONS: readonly Section[] = [
   },
   {
     title: 'Comparison with Asterisk',
+    isOnPage: true,
     text:
       "Both site nodes, with replication, and one unreplicated Asterisk 22 get the same calls into a queue of 110 agents. A ratio is Wardline's figure divided by " +
       "Asterisk's. Wardline's recordings are encrypted and replicated; Asterisk's are plain files. Three-minute calls are extrapolated from shorter ones. " +
       'Short calls arrive at 10 a second. A trial gives no ratios if more than 5% of its calls or audio fail, or its recordings are late or short. ' +
       'A result is the median of five trials in which the two take turns, with its range. The targets for CPU time leave out the idle load. ' +
-      'We no longer pursue the targets for set-up and idle CPU. The store, rtpengine and Redis alone take 1.5 times Asterisk’s CPU for a set-up, and the busiest hour’s set-ups cost 2% of a core. ' +
+      'We do not pursue the targets for set-up and idle CPU. The store, rtpengine and Redis alone take 1.5 times Asterisk’s CPU for a set-up, and the busiest hour’s set-ups cost 2% of a core. ' +
       'The idle load is mostly the checks that make a takeover fast. What could still be saved would put failover at risk.',
     targets: [
       {
@@ -454,7 +457,7 @@ export const SECTIONS: readonly Section[] = [
     title: 'A site with a year of calls',
     text:
       'The site has 3.65 million generated calls and no audio. ' +
-      '[The benchmark of an aged site](developer/aged-benchmark.md) has the details, and the growth from a month to a year.',
+      '[The benchmark of an aged site](developer/aged-benchmark.md) has the details.',
     targets: [
       { source: 'aged', metric: 'storeGiB', what: 'Size of the store', unit: 'GiB', atMost: { max: 3 } },
       {

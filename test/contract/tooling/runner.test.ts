@@ -525,56 +525,50 @@ spec('the command', { deadlineMs: 30_000 }, (it, before) => {
     },
   );
 
-  it(
-    'checks a release in parts, across a commit of its record and a fix',
-    { deadlineMs: 90_000 },
-    async (t) => {
-      const needsFix = `import { existsSync } from 'node:fs';
+  it('checks a release in parts, across a fix', { deadlineMs: 90_000 }, async (t) => {
+    const needsFix = `import { existsSync } from 'node:fs';
       spec('s', (it) => { it('needs the fix', () => assert.ok(existsSync('fix'))); });`;
-      const root = makeProject(t, {
-        'test/faults/a.test': PASSING,
-        'test/package/b.test': needsFix,
-        'test/interop/c.test': PASSING,
-        'test/unit/d.test': PASSING,
-      });
-      const check = (...args: string[]) => runCommand(t, ['--release', '--root', root, ...args]);
-      commitAll(root);
-      assert.is((await check('--budget', '0')).exitCode, 3);
-      assert.equal(listTries(root, RELEASE_RECORD_FILE), []);
-      // A record without results is bound to no commit.
-      writeFileSync(join(root, 'change'), '');
-      const first = commitAll(root);
-      assert.is((await check('faults/a', 'package/b')).exitCode, 1);
+    const root = makeProject(t, {
+      'test/faults/a.test': PASSING,
+      'test/package/b.test': needsFix,
+      'test/interop/c.test': PASSING,
+      'test/unit/d.test': PASSING,
+    });
+    const check = (...args: string[]) => runCommand(t, ['--release', '--root', root, ...args]);
+    commitAll(root);
+    assert.is((await check('--budget', '0')).exitCode, 3);
+    assert.equal(listTries(root, RELEASE_RECORD_FILE), []);
+    // A record without results is bound to no commit.
+    writeFileSync(join(root, 'change'), '');
+    const first = commitAll(root);
+    assert.is((await check('faults/a', 'package/b')).exitCode, 1);
 
-      commitAll(root);
-      rmSync(join(root, 'artefacts'), { recursive: true });
-      assert.match((await check()).lastLine, /NOT complete: 2 of 3 files passed .* 1 failed, 0 to run/);
-      assert.equal(listTries(root, RELEASE_RECORD_FILE), [
-        `a passed ${first}`,
-        `b failed ${first}`,
-        `c passed ${first}`,
-      ]);
+    assert.match((await check()).lastLine, /NOT complete: 2 of 3 files passed .* 1 failed, 0 to run/);
+    assert.equal(listTries(root, RELEASE_RECORD_FILE), [
+      `a passed ${first}`,
+      `b failed ${first}`,
+      `c passed ${first}`,
+    ]);
 
-      writeFileSync(join(root, 'fix'), '');
-      assert.match((await check('--after-fix', 'package/b')).output, 'commit or remove them');
-      const second = commitAll(root);
-      assert.match((await check()).output, `The record is for commit ${first}, and this is ${second}`);
-      assert.is((await check('--after-fix', 'unit/d')).exitCode, 2);
-      // The named files stay due if the run ends before them.
-      await check('--after-fix', 'faults/a', 'package/b', '--budget', '0');
-      const unexplained = await check();
-      assert.is(unexplained.exitCode, 1);
-      assert.match(unexplained.output, `b.test.ts failed on ${first}: write its cause`);
+    writeFileSync(join(root, 'fix'), '');
+    assert.match((await check('--after-fix', 'package/b')).output, 'commit or remove them');
+    const second = commitAll(root);
+    assert.match((await check()).output, `The record is for commit ${first}, and this is ${second}`);
+    assert.is((await check('--after-fix', 'unit/d')).exitCode, 2);
+    // The named files stay due if the run ends before them.
+    await check('--after-fix', 'faults/a', 'package/b', '--budget', '0');
+    const unexplained = await check();
+    assert.is(unexplained.exitCode, 1);
+    assert.match(unexplained.output, `b.test.ts failed on ${first}: write its cause`);
 
-      const path = join(root, RELEASE_RECORD_FILE);
-      writeFileSync(path, readFileSync(path, 'utf8').replace('"cause": ""', '"cause": "a missing file"'));
-      const { exitCode, output } = await check();
-      assert.is(exitCode, 0, output);
-      assert.match(output, `${first}: 1 passed\n  ${second}: 2 passed`);
-      assert.match(output, `b.test.ts failed on ${first}: a missing file`);
-      assert.is(listTries(root, RELEASE_RECORD_FILE).length, 5);
-    },
-  );
+    const path = join(root, RELEASE_RECORD_FILE);
+    writeFileSync(path, readFileSync(path, 'utf8').replace('"cause": ""', '"cause": "a missing file"'));
+    const { exitCode, output } = await check();
+    assert.is(exitCode, 0, output);
+    assert.match(output, `${first}: 1 passed\n  ${second}: 2 passed`);
+    assert.match(output, `b.test.ts failed on ${first}: a missing file`);
+    assert.is(listTries(root, RELEASE_RECORD_FILE).length, 5);
+  });
 
   it(
     'repeats a skipped file of a release check only once it has a cause',

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { figureOf } from '#test/bench/figures.js';
 import { renderOverview } from '#test/bench/performance/overview.js';
-import { PAGE_PATH, renderPage } from '#test/bench/performance/page.js';
+import { PAGE_PATH, renderPage, renderReport } from '#test/bench/performance/page.js';
 import { readResults, recordRun, type RecordedFigure } from '#test/bench/performance/results.js';
-import { SECTIONS, type Target } from '#test/bench/performance/targets.js';
+import { SECTIONS, type Section, type Target } from '#test/bench/performance/targets.js';
 import { jsonLine } from '#test/bench/report.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -13,7 +13,7 @@ const RING = { source: 'calls', metric: 'ringMs', what: 'Ring', unit: 'ms' };
 
 function rowOf(target: Target, figure: RecordedFigure | undefined): string | undefined {
   const results = { calls: figure ? { ringMs: figure } : {} };
-  const page = renderPage([{ title: 'Calls', text: '', targets: [target] }], results, () => '');
+  const page = renderReport([{ title: 'Calls', text: '', targets: [target] }], results);
   return page.split('\n').find((line) => line.startsWith('| Ring |'));
 }
 
@@ -21,6 +21,24 @@ spec('the performance page', (it) => {
   it('is current', () => {
     const isCurrent = readFileSync(PAGE_PATH, 'utf8') === renderPage(SECTIONS, readResults(), renderOverview);
     assert.ok(isCurrent, 'docs/performance.md is out of date: run "npm run performance"');
+  });
+  it('names the missed targets, and gives no date of a run', () => {
+    const targets = [
+      { ...RING, atMost: { max: 1 } },
+      { ...RING, what: 'Answer', atMost: { max: 9 } },
+    ];
+    const sections: Section[] = [
+      { title: 'Calls', text: '', targets },
+      { title: 'Peer', text: '', targets, isOnPage: true },
+    ];
+    const page = renderPage(
+      sections,
+      { calls: { ringMs: { date: '2027-01-02', quick: false, max: 5 } } },
+      () => '',
+    );
+    assert.match(page, '- **Calls.** Ring.\n');
+    assert.match(page, '| Answer | ≤ 9 ms | 5 ms | Met |\n');
+    assert.not.match(page, '2027');
   });
 
   it('has targets only for metrics that their benchmarks declare', () => {
@@ -79,7 +97,7 @@ spec('the performance page', (it) => {
     assert.match(rowOf(target, of(4)) ?? '', '**Missed**');
     const calls = { ringMs: of(1.3, 0.8, 1, 0.9, 1.2), all: of(2, 3, 4, 5, 6) };
     assert.match(
-      renderPage([{ title: 'Calls', text: '', targets: [target] }], { calls }, () => ''),
+      renderReport([{ title: 'Calls', text: '', targets: [target] }], { calls }),
       '| 1 (0.8 to 1.3, n = 5); with the idle load 4 (2 to 6) | Met |',
     );
   });
