@@ -4,7 +4,7 @@ import type { DeviceChange, DeviceOptions, MediaAdmission, TrunkDigits } from '.
 import { LINE_STAGES, LINE_TRIALS, type LineStepResult } from '../schema/line-test.js';
 import type { Routing } from '../schema/routing.js';
 import type { Settings } from '../schema/settings.js';
-import type { TelephonyAgent, TelephonySeat, TelephonyTrunk } from '../schema/telephony.js';
+import type { Telephony, TelephonyAgent, TelephonySeat, TelephonyTrunk } from '../schema/telephony.js';
 import { method } from '../base/contract.js';
 import {
   anyValue,
@@ -72,6 +72,14 @@ export interface PhoneSecrets extends Pick<
   /** The SIP port of all servers. */
   readonly port: number;
   readonly caUrl?: string;
+}
+
+/** What a provisioning file needs from the site, besides the phone's account. */
+export interface PhoneProfile {
+  readonly featureCodes: Telephony['featureCodes'];
+  readonly language: 'zh' | 'en';
+  /** How far the site's time is ahead of UTC now. */
+  readonly utcOffsetMinutes: number;
 }
 
 /** Everything that is configured in the panel's call-handling pages. */
@@ -159,7 +167,7 @@ export const DEVICE_METHODS = {
   /** Judges the phones that are registered with this node, and its calls of the last 15 minutes. */
   blockedAudio: method({}).returns<readonly BlockedAudio[]>(),
   /** Finds a phone by its ID or MAC address. Fails with DEVICE_NOT_FOUND. */
-  phoneSecrets: method({ id: optional(id), mac: optional(id) }).returns<PhoneSecrets>(),
+  phoneSecrets: method({ id: optional(id), mac: optional(id) }).returns<PhoneSecrets & PhoneProfile>(),
   /** Sends OPTIONS to a trunk, or to each contact that a phone has registered with this node. */
   testDevice: method({ kind: oneOf('phone', 'trunk'), id }).returns<readonly DeviceAnswer[]>(),
   /** Like `testDevice`, for several phones at once. The result is keyed by seat ID, and is empty for an unknown one. */

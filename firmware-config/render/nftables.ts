@@ -332,6 +332,23 @@ function loopbackChain(site: Site, node: NodeConfig): string[] {
   ];
 }
 
+/**
+ * Marks SIP as CS3, the class that switches give to call signalling. The ports cover every listener, also for segments
+ * that the kernel sends by itself, and the user covers the connections that the SIP engine opens.
+ */
+function signallingChain(site: Site, node: NodeConfig): string[] {
+  const { sip, sipTls } = site.ports;
+  const users = planServices(site, node).flatMap(({ name, user }) => (name === 'sip-engine' ? user : []));
+  return [
+    '  chain mark-signalling {',
+    '    type filter hook output priority mangle; policy accept;',
+    `    udp sport ${String(sip)} ip dscp set cs3`,
+    `    tcp sport { ${String(sip)}, ${String(sipTls)} } ip dscp set cs3`,
+    ...users.map((user) => `    oif != lo meta l4proto tcp meta skuid "${user}" ip dscp set cs3`),
+    '  }',
+  ];
+}
+
 function serviceRules(site: Site, node: NodeConfig, telephony: Telephony | undefined): string[] {
   if (telephony === undefined)
     throw new RangeError(`node ${node.nodeId} handles calls but has no telephony config`);
@@ -339,6 +356,7 @@ function serviceRules(site: Site, node: NodeConfig, telephony: Telephony | undef
     ...addressSet('service', serviceAddresses(site, node)),
     ...addressSet('removed', []),
     ...untrackedChains(site, node),
+    ...signallingChain(site, node),
     ...mediaChain(mediaNetworksOf(site, telephony)),
     ...serviceChain(site),
   ];

@@ -55,6 +55,8 @@ export interface OpenUaCommand {
    * NOTIFY with the `talk` event.
    */
   readonly remoteAnswer?: 'talk' | 'header' | 'none';
+  /** Demands its own password for a `check-sync` NOTIFY, as a Grandstream does by default. */
+  readonly challengesResync?: boolean;
   /** Default: ring. */
   readonly policy?: Policy;
 }

@@ -6,7 +6,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import type { Rng } from '#cluster/base/rng.js';
 import { CarrierRegistrar, type Subscriber } from './carrier-registrar.js';
 import { findRefusal } from './carrier-rules.js';
-import { answerChallenge, chooseChallenge, type Credentials } from './digest.js';
+import { answerChallenge, chooseChallenge, isValidAuthorization, type Credentials } from './digest.js';
 import type { MediaTicker } from './media-ticker.js';
 import { createHairpinMedia, type MediaFaults } from './hairpin-media.js';
 import {
@@ -88,6 +88,7 @@ export interface UserAgentOptions {
   readonly policy: Policy;
   /** See `OpenUaCommand`. */
   readonly remoteAnswer: 'talk' | 'header' | 'none';
+  readonly challengesResync?: boolean | undefined;
   readonly clock: Clock;
   readonly rng: Rng;
   readonly ticker: MediaTicker;
@@ -368,12 +369,36 @@ export class UserAgent {
     else if (request.method === 'NOTIFY' && this.#subscriptions.has(headerOf(request, 'call-id'))) {
       this.notices.push(readNotice(request));
       this.respond(request, from, 200, '');
-    } else if (request.method === 'INVITE' && tag === '') this.#onInvite(request, from);
+    } else if (headerOf(request, 'event').startsWith('check-sync')) this.#onResync(request, from);
+    else if (request.method === 'INVITE' && tag === '') this.#onInvite(request, from);
     else if (request.method === 'REGISTER' && this.registrar !== undefined) {
       const { status, headers } = this.registrar.answer(request, from);
       this.transactions.respond(request, from, buildResponse(request, status, this.token(4), headers, ''));
     } else if (request.method !== 'ACK')
       this.respond(request, from, outOfDialogStatus(request.method, tag), this.token(4));
+  }
+
+  #onResync(request: SipMessage, from: HostPort): void {
+    const { challengesResync = false, credentials } = this.options;
+    const [realm, nonce] = ['phone', headerOf(request, 'call-id').replaceAll(/\W/g, '')];
+    const digest = {
+      realm,
+      nonce,
+      algorithm: 'MD5',
+      opaque: undefined,
+      hasQop: false,
+      isStale: false,
+    } as const;
+    const isAllowed =
+      !challengesResync ||
+      (credentials !== undefined &&
+        isValidAuthorization(headerOf(request, 'authorization'), digest, credentials, 'NOTIFY'));
+    if (isAllowed) this.notices.push(readNotice(request));
+    const challenge = [
+      'WWW-Authenticate',
+      `Digest realm="${realm}", nonce="${nonce}", algorithm=MD5`,
+    ] as const;
+    this.respond(request, from, isAllowed ? 200 : 401, this.token(4), isAllowed ? [] : [challenge]);
   }
 
   #onInvite(request: SipMessage, from: HostPort): void {

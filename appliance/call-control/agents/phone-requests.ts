@@ -15,7 +15,7 @@ import type {
   SignallingPort,
 } from '../ports/signalling-port.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
-import type { FeatureCommand, SeatCommand } from '../routing/model/feature-codes.js';
+import { PROMPTED_LOGIN, type FeatureCommand, type SeatCommand } from '../routing/model/feature-codes.js';
 import type { Triggers } from '../routing/triggers.js';
 import type { BlfNotifier } from './blf-notifier.js';
 import { FeatureCodeCall } from './feature-code-call.js';
@@ -149,7 +149,8 @@ export class PhoneRequests {
     this.#featureCodeCalls.set(legId, call);
     // Publish this before the command runs; otherwise an agent who becomes ready would be rung immediately.
     this.#publishDialling();
-    void call.run(this.command(seat.id, command));
+    if (command === PROMPTED_LOGIN) void call.askForLogin((login) => this.command(seat.id, login));
+    else void call.run(this.command(seat.id, command));
   }
 
   #publishDialling(): void {

@@ -1,4 +1,5 @@
 /** RPC methods for phones and trunks (cluster/contracts/call-control-devices.ts). */
+import { zoneOffsetMs } from '#cluster/base/calendar.js';
 import type { Clock } from '#cluster/base/clock.js';
 import type {
   ControlDevices,
@@ -7,7 +8,7 @@ import type {
   PhoneSecrets,
 } from '#cluster/contracts/call-control-devices.js';
 import type { Client, Handlers, ParamsOf } from '#cluster/base/contract.js';
-import { DAY_MS } from '#cluster/base/durations.js';
+import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
 import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
 import {
@@ -34,6 +35,7 @@ import type { RejectedMediaMonitor } from '../diagnostics/rejected-media.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
 import type { ProbeAnswer, SignallingPort } from '../ports/signalling-port.js';
 import type { AdminControl } from './admin-control.js';
+import { resyncPhone } from './resync-phone.js';
 
 export interface DeviceParts {
   readonly control: AdminControl;
@@ -154,7 +156,12 @@ function configMethods(parts: DeviceParts) {
     phoneSecrets: ({ id, mac }) => {
       const seat = telephony.seats.find((one) => one.id === id || (mac !== undefined && one.mac === mac));
       if (seat === undefined) throw configErrors.DEVICE_NOT_FOUND({ what: 'phone', id: id ?? mac ?? '' });
-      return secretsOf(site, devices.accepted.config, seat);
+      return {
+        ...secretsOf(site, devices.accepted.config, seat),
+        featureCodes: telephony.featureCodes,
+        language: telephony.prompts.languageOrder[0] ?? 'zh',
+        utcOffsetMinutes: zoneOffsetMs(parts.clock.wallMs(), site.timeZone) / MINUTE_MS,
+      };
     },
     exportConfig: () => ({
       realm: telephony.realm,
@@ -233,7 +240,9 @@ export function deviceMethods(parts: DeviceParts): Handlers<Methods> {
     },
     reachNumbers: ({ numbers }) =>
       Object.fromEntries(numbers.map((number) => [number, control.dialPlan.reachOf(number)])),
-    resyncPhone: ({ id }) =>
-      askAll(contactsOf(getDevice('phone', telephony.seats, id).id), (uri) => signalling.checkSync(uri)),
+    resyncPhone: ({ id }) => {
+      const seat = getDevice('phone', telephony.seats, id);
+      return askAll(contactsOf(id), (uri) => resyncPhone(signalling, devices, seat, uri));
+    },
   };
 }

@@ -458,6 +458,9 @@ export interface SignallingPort {
   register(registration: OutgoingRegistration): Promise<RegistrationAnswer>;
   /** Sends an out-of-dialog OPTIONS. */
   probe(uri: string, options?: ProbeOptions): Promise<ProbeAnswer>;
-  /** Sends an out-of-dialog NOTIFY with `Event: check-sync`, which makes a desk phone fetch its configuration. */
-  checkSync(uri: string): Promise<ProbeAnswer>;
+  /**
+   * Sends an out-of-dialog NOTIFY with `Event: check-sync`, which makes a desk phone fetch its configuration.
+   * @param credentials Answer the phone's challenge, if it sends one.
+   */
+  checkSync(uri: string, credentials: Credentials | undefined): Promise<ProbeAnswer>;
 }

@@ -1,4 +1,4 @@
-/** Answers carriers' digest challenges (RFC 3261 22). */
+/** Answers the digest challenges of carriers and phones (RFC 3261 22). */
 import type { Credentials } from '../ports/signalling-port.js';
 import type { SrfMessage } from './srf-types.js';
 

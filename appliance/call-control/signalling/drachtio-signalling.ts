@@ -12,6 +12,7 @@
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type {
+  Credentials,
   EarlyMedia,
   Identity,
   Notice,
@@ -309,8 +310,8 @@ export class DrachtioSignalling implements SignallingPort {
     return this.#outOfDialog.probe(uri, options);
   }
 
-  checkSync(uri: string): Promise<ProbeAnswer> {
-    return this.#outOfDialog.checkSync(uri);
+  checkSync(uri: string, credentials: Credentials | undefined): Promise<ProbeAnswer> {
+    return this.#outOfDialog.checkSync(uri, credentials);
   }
 
   register(registration: OutgoingRegistration): Promise<RegistrationAnswer> {

@@ -3,6 +3,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import {
   HAND_OVER_HEADER,
+  type Credentials,
   type OutgoingRegistration,
   type ProbeAnswer,
   type ProbeOptions,
@@ -101,9 +102,10 @@ export class OutOfDialogRequests {
     return this.#ask(uri, { method: 'OPTIONS', proxy, headers });
   }
 
-  checkSync(uri: string): Promise<ProbeAnswer> {
+  checkSync(uri: string, credentials: Credentials | undefined): Promise<ProbeAnswer> {
     const headers = { Event: 'check-sync;reboot=false', 'Subscription-State': 'terminated' };
-    return this.#ask(uri, { method: 'NOTIFY', headers });
+    const auth = credentials === undefined ? {} : { auth: answerOnce(credentials) };
+    return this.#ask(uri, { method: 'NOTIFY', headers, ...auth });
   }
 
   #ask(uri: string, options: object): Promise<ProbeAnswer> {

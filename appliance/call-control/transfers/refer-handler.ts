@@ -30,6 +30,8 @@ export interface ReferHandlerOptions {
   /** Whether the partner may have calls of which this node cannot hear. */
   readonly isLinkDown: () => boolean;
   readonly dialPlan: Pick<DialPlan, 'planTransfer'>;
+  /** Escalates the seat's call if the number is the emergency code, and returns whether it is. */
+  readonly escalateIfCode: (seatId: string, number: string) => boolean;
   readonly trunkSelector: TrunkSelector;
   readonly transfers: Pick<AttendedTransfers, 'complete' | 'findDialog'>;
   /** Calls the partner's `onReversed`. Resolves to undefined if the partner does not respond. */
@@ -119,6 +121,8 @@ export class ReferHandler {
     // Otherwise an external caller could place calls at the hospital's expense and with its caller ID.
     if (by?.party.kind !== 'seat') return 403;
     const { seatId } = by.party;
+    // Some phones turn a speed-dial key into a transfer during a call. The refusal gives the agent the caller back.
+    if (this.#options.escalateIfCode(seatId, referral.number)) return 603;
     const request = { call, legId, seatId, stays: by === caller ? other : caller };
     const { callId } = call.state;
     const mayBeConsultation =

@@ -10,6 +10,7 @@ import { DelayedOffers } from '../inbound/delayed-offers.js';
 import { InboundHandler } from '../inbound/inbound-handler.js';
 import { OverloadControl, WARM_UP_CALLS } from '../inbound/overload-control.js';
 import { RejectedEmergencies } from '../inbound/rejected-emergencies.js';
+import { findFeatureCommand } from '../routing/model/feature-codes.js';
 import { CallPickup } from '../transfers/call-pickup.js';
 import { CarrierRedirects } from '../transfers/carrier-redirects.js';
 import { ReferHandler } from '../transfers/refer-handler.js';
@@ -197,6 +198,11 @@ export function wireInbound(
     transfers,
     partner,
     isLinkDown: () => hasPartner && !partner.isUp && !seats.areAllOurs,
+    escalateIfCode: (seatId, number) => {
+      const command = findFeatureCommand(number, telephony.featureCodes);
+      if (command?.kind === 'emergency') void parts.phones.command(seatId, command);
+      return command?.kind === 'emergency';
+    },
     limits: admission,
     applyPlan: inbound.applyPlan.bind(inbound),
     clock,

@@ -13,6 +13,7 @@ import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { planPhoneServers } from '#firmware-config/derive/phone-servers.js';
 import { Person } from '#test/support/panel/person.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
+import { EXAMPLE_PROFILE } from '#test/support/phones/example-phone.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import {
   DEADLINE_MS,
@@ -197,7 +198,12 @@ spec('sealed rows', { deadlineMs: 60_000 }, (it, before) => {
     t.defer(() => server.close());
     const site = parseSite(exampleSite());
     const seat = parseExampleCalls(site).telephony.seats[11]!;
-    answers.set('phoneSecrets', { ...seat, ...planPhoneServers(site, seat), vendor: 'yealink' });
+    answers.set('phoneSecrets', {
+      ...seat,
+      ...planPhoneServers(site, seat),
+      ...EXAMPLE_PROFILE,
+      vendor: 'yealink',
+    });
     const fetchFile = async (folder = '') =>
       (await server.inject({ url: `/provision/${folder}805ec0008012.cfg` })).statusCode;
     await server.inject({

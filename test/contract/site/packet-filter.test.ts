@@ -187,6 +187,34 @@ spec('a node behind its packet filter', { deadlineMs: 20_000 }, (it, before) => 
     assert.is((await inNode('nft', 'list', 'tables')).trim(), 'table inet wardline');
   });
 
+  it('marks SIP as CS3 on UDP, on TLS and on a connection that the SIP engine opens, and nothing else', async (t) => {
+    const count = `table inet seen { counter cs3 {}; chain input {
+      type filter hook input priority 0; ip dscp cs3 counter name cs3; }; }`;
+    await run(inNamespace(lanSpace, ['nft', '-f', '-']), { clock, input: count });
+    const isMarked = async (send: () => Promise<unknown>): Promise<boolean> => {
+      await inLan('nft', 'reset', 'counter', 'inet', 'seen', 'cs3');
+      await send().catch(() => undefined);
+      return !(await inLan('nft', 'list', 'counter', 'inet', 'seen', 'cs3')).includes('packets 0 ');
+    };
+    const fromUdp = (port: number) => () =>
+      inNode('socat', '-u', 'SYSTEM:echo', `UDP:${UNKNOWN_HOST}:5060,bind=${SERVICE}:${String(port)}`);
+    const connectAs = (uid: number) => () =>
+      inNode(
+        'setpriv',
+        `--reuid=${String(uid)}`,
+        'socat',
+        '-u',
+        'OPEN:/dev/null',
+        `TCP:${UNKNOWN_HOST}:5061`,
+      );
+    await listenTcp(t, SERVICE, 5061);
+    assert.not.ok(await isMarked(fromUdp(40_000)));
+    assert.not.ok(await isMarked(connectAs(0)));
+    assert.ok(await isMarked(fromUdp(5060)));
+    assert.ok(await isMarked(connectAs(uidOf('wardline-sip'))));
+    assert.ok(await isMarked(() => connect(UNKNOWN_HOST, SERVICE, 5061)));
+  });
+
   it('allows only the partner to reach Redis, and only on the TLS port', async (t) => {
     await listenTcp(t, NODE, site.ports.redisLink);
     await connect(PARTNER, NODE, site.ports.redisLink);

@@ -43,6 +43,7 @@ import { REALISTIC } from '#test/support/sip-corpus/realistic.js';
 import { EngineProcess } from '#test/support/sip/engine-process.js';
 import { RawDialog } from '#test/support/sip/raw-dialog.js';
 import { RawSipPeer } from '#test/support/sip/raw-sip-peer.js';
+import { EXAMPLE_PROFILE } from '#test/support/phones/example-phone.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -424,7 +425,15 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
     const secrets = { password: 'the-sip-password', provisioningKey: 'k'.repeat(32) };
     panel.answers.set('phoneSecrets', ({ mac }: { readonly mac: string }) => {
       if (mac !== device.mac) throw configErrors.DEVICE_NOT_FOUND({ what: 'phone', id: mac });
-      return { ...device, ...secrets, servers: [HOST], drServers: [], port: 5061, isEncrypted: true };
+      return {
+        ...device,
+        ...secrets,
+        ...EXAMPLE_PROFILE,
+        servers: [HOST],
+        drServers: [],
+        port: 5061,
+        isEncrypted: true,
+      };
     });
     await panel.server.listen({ host: HOST, port: 0 });
     t.defer(() => panel.server.close());

@@ -84,12 +84,16 @@ function isKind(kind: string): kind is FeatureCommand['kind'] {
   return Object.hasOwn(NUMBERS, kind);
 }
 
+/** The login code without arguments, as a phone's login key dials it. The agent is then asked for them. */
+export const PROMPTED_LOGIN: FeatureCommand = { kind: 'login', agentId: '', pin: '' };
+
 /**
  * Parses a dialled feature code.
  * @returns The command, or undefined if the code is not configured or its arguments are invalid.
  */
 export function findFeatureCommand(dialled: string, codes: FeatureCodes): FeatureCommand | undefined {
   if (dialled.length > CHARACTERS_MAX) return undefined;
+  if (partsOf(dialled, codes.login)?.length === 0) return PROMPTED_LOGIN;
   for (const [kind, code] of Object.entries(codes)) {
     const parts = partsOf(dialled, code);
     const command = parts === undefined ? undefined : makeCommand(kind, parts);

@@ -165,6 +165,8 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
   },
   surveyYesNoKeys: { zh: '是，请按二。否，请按三。', en: 'Press two for yes, or three for no.' },
   surveyThanks: { zh: '感谢您的参与，再见。', en: 'Thank you for your time. Goodbye.' },
+  loginAgent: { zh: '请输入工号，按井号键结束。', en: 'Enter your agent number, then press hash.' },
+  loginPin: { zh: '请输入密码，按井号键结束。', en: 'Enter your PIN, then press hash.' },
   loginOk: { zh: '签入成功，已示闲。', en: 'You are logged in and ready.' },
   loginWrong: { zh: '工号或密码错误。', en: 'Incorrect agent number or PIN.' },
   loginLocked: {

@@ -38,6 +38,14 @@ export const messages = {
   'phone.macHelp': { en: 'Only for automatic provisioning', zh: '仅用于自动配置' },
   'phone.macChangeHelp': { en: 'A new address also generates a new password', zh: '更换后会同时生成新密码' },
   'phone.vendor': { en: 'Vendor', zh: '厂商' },
+  'phone.vendorHelp': {
+    en: 'Older Fanvil models, such as X3S and X4G, read another format. Set them up by hand.',
+    zh: '方位 X3S、X4G 等旧型号使用另一种配置格式，请手动配置。',
+  },
+  'phone.needsRestart': {
+    en: 'The phone has not accepted the resync and still has its old password. Restart it now.',
+    zh: '话机未接受同步请求，仍在使用旧密码，请立即重启话机。',
+  },
   'phone.user': { en: 'SIP user', zh: 'SIP 用户名' },
   'phone.userHelp': { en: 'Same as the extension', zh: '与分机号相同' },
   'phone.password': { en: 'SIP password', zh: 'SIP 密码' },

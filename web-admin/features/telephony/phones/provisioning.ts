@@ -6,13 +6,14 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { isOperatingError } from '#cluster/base/errors.js';
-import type { PhoneSecrets } from '#cluster/contracts/call-control-devices.js';
+import type { PhoneProfile, PhoneSecrets } from '#cluster/contracts/call-control-devices.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { DeviceRequest } from './schemas.js';
 import { deviceErrors } from './errors.js';
 import type { Parts } from './feature.js';
-import { findMac, renderPhoneFile, type Phone } from './model/phone-files.js';
+import { findMac, renderPhoneFile } from './model/phone-files.js';
+import type { Phone } from './model/vendor-files/settings.js';
 
 const APPROVAL_MS = 1_800_000;
 /** Anyone can send these requests, and each one reaches call control and the store. */
@@ -43,7 +44,7 @@ const sha256 = (text: string): Buffer => createHash('sha256').update(text).diges
 /** An approval names the key for which it was given, so it ends when the device is revoked or moves to another seat. */
 const keyIdOf = ({ provisioningKey }: Phone): string => sha256(provisioningKey).toString('hex');
 
-function isProvisioned(phone: PhoneSecrets): phone is Phone {
+function isProvisioned(phone: PhoneSecrets & PhoneProfile): phone is Phone {
   return [phone.mac, phone.vendor, phone.password, phone.provisioningKey].every((one) => one !== undefined);
 }
 
@@ -75,7 +76,7 @@ export class Provisioning {
     const phone = await this.#findPhone(mac);
     const hasKey = phone !== undefined && timingSafeEqual(sha256(key ?? ''), sha256(phone.provisioningKey));
     const isAllowed = hasKey || (phone !== undefined && (await this.#isApproved(phone, address)));
-    const file = isAllowed ? renderPhoneFile(phone, fileName, host) : undefined;
+    const file = isAllowed ? renderPhoneFile(phone, fileName, host, userAgent) : undefined;
     const nowMs = Math.floor(clock.wallMs());
     const note = (isServed: number): Statement => [
       NOTE,

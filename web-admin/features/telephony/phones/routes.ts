@@ -254,18 +254,28 @@ export const routes = {
     access: OPERATOR_ROLES,
     params: phoneParams,
     body: Type.Object({ isDeviceRevoked: Type.Optional(flag(false)) }, strict),
-    response: AppliedPhone,
+    response: frozen(
+      Type.Object({
+        ...applied,
+        ...credentials,
+        needsRestart: Type.Boolean({
+          description:
+            'The provisioned device did not accept the resync, and keeps its old password until it restarts.',
+        }),
+      }),
+    ),
     async handle({ parts, log, session, params: { id }, body }) {
       const { isDeviceRevoked = false } = body;
       const action = isDeviceRevoked ? 'phoneRevoked' : 'phonePasswordReset';
       const phone = withPhone(
         await change(parts, session, { kind: 'resetPhone', id, isDeviceRevoked }, [action, id]),
       );
-      if (!isDeviceRevoked && phone.provisioningPath !== null)
-        resync(parts, id).catch((error: unknown) => {
-          log.warn({ err: error, seat: id }, 'cannot tell the phone to fetch its new password');
-        });
-      return phone;
+      if (isDeviceRevoked || phone.provisioningPath === null) return { ...phone, needsRestart: false };
+      const answers = await resync(parts, id).catch((error: unknown) => {
+        log.warn({ err: error, seat: id }, 'cannot tell the phone to fetch its new password');
+        return [];
+      });
+      return { ...phone, needsRestart: answers.every(({ status }) => status >= 300) };
     },
   }),
   'POST /api/phones/:id/test': route({

@@ -24,7 +24,7 @@ export function CredentialsDialog(props: {
   const t = useTexts();
   const saving = useSaving();
   const { isBusy, notice, send } = useSubmission();
-  const [shown, setShown] = useState(props.credentials);
+  const [shown, setShown] = useState<Credentials & { readonly needsRestart?: boolean }>(props.credentials);
   const { id, extension, user, password, servers, drServers, port, isEncrypted, provisioningPath } = shown;
   const reset = (isDeviceRevoked: boolean) => () => {
     send(
@@ -32,6 +32,7 @@ export function CredentialsDialog(props: {
       setShown,
     );
   };
+  const nextStep = provisioningPath === null ? 'phone.byHand' : 'phone.nextStep';
   const withPort = (addresses: readonly string[]): string =>
     addresses.map((one) => `${one}:${String(port)}`).join(', ');
   const rows = [
@@ -82,8 +83,8 @@ export function CredentialsDialog(props: {
       {notice ?? (
         <Alert
           showIcon
-          type="info"
-          title={t(provisioningPath === null ? 'phone.byHand' : 'phone.nextStep')}
+          type={shown.needsRestart === true ? 'warning' : 'info'}
+          title={t(shown.needsRestart === true ? 'phone.needsRestart' : nextStep)}
         />
       )}
     </Modal>

@@ -50,6 +50,7 @@ function DeviceFields({ isNew }: { readonly isNew: boolean }): ReactNode {
         <SelectField
           name="vendor"
           label={t('phone.vendor')}
+          extra={t('phone.vendorHelp')}
           allowClear
           options={Object.entries(VENDORS).map(([value, { name }]) => ({ value, label: name }))}
         />

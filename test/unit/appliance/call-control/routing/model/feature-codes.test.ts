@@ -13,7 +13,7 @@ spec('feature codes', (it) => {
     ['*14*2', { kind: 'notReady', reason: '2' }],
     ['*15*12', { kind: 'disposition', code: '12' }],
     ['*99', { kind: 'emergency' }],
-    ['*11', undefined],
+    ['*11', { kind: 'login', agentId: '', pin: '' }],
     ['*11*4711', undefined],
     ['*11*4711*', undefined],
     ['*11*4711*12*34', undefined],
