@@ -1,7 +1,7 @@
 /**
  * The contract of the host service (ops/host), the only Wardline program that runs as root. Every method is a narrow
  * operation: none may run a command or write a path that the caller supplies. An invalid parameter is rejected with
- * HOST_BAD_COMMAND. Before its approval, a user's input may only be validated (ADR 95).
+ * HOST_BAD_COMMAND. Before its approval, a user's input may only be validated (ADR 139).
  */
 import { method } from '../base/contract.js';
 import { HARDWARE_CONTRACT } from './hardware.js';

@@ -1,4 +1,4 @@
-/** Computes the site config and the membership that result from removing a machine (ADR 116). */
+/** Computes the site config and the membership that result from removing a machine (ADR 61). */
 import { layoutOf } from '#cluster/base/site-layout.js';
 import { findPartner, getHost, type Site } from '#firmware-config/derive/site-nodes.js';
 import { findVault } from '#firmware-config/derive/vaults.js';

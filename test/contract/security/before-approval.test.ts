@@ -1,4 +1,4 @@
-/** Nothing that one panel user has supplied is run, loaded, mounted or connected to before its approval (ADR 95). */
+/** Nothing that one panel user has supplied is run, loaded, mounted or connected to before its approval (ADR 139). */
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { HOST_CONTRACT, type HostContract } from '#cluster/contracts/host.js';
