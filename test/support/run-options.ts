@@ -58,7 +58,7 @@ export const RUN_USAGE = `Usage: npm test -- [WORD...] [options]
   --budget MINUTES start no file of a release check after this time; 0 only reports the record
   --after-fix      continue a release check on a later commit, and repeat the files that each WORD names
   --fail-on-skip   count a skipped test as a failure, as CI does
-  --static-checks  also run the checks of npm run check, each as a test, as CI does
+  --static-checks  also run the static checks, each as a test, as CI does
   --in-process     run the features' SQL on SQLite in the test's process, which is faster than rqlited
   --coverage       write a report to artefacts/coverage; without a WORD, of the unit, sim and contract tests
   --junit FILE     also write the result as JUnit XML

@@ -107,7 +107,7 @@ const SUITES = [
   [
     'features',
     'npm run test:features',
-    'contract tests on rqlited, pages and the other stories; CI runs them too',
+    'simulations, contract tests, pages and the other stories; CI runs them too',
   ],
   ['long', 'npm run test:long', 'real failures, fuzzing and installations'],
   ['interop', 'npm run test:interop', 'third-party peers'],

@@ -29,7 +29,6 @@ export interface OfferedCallback extends Pick<Callback, 'number' | 'trunkId' | '
   readonly waitedMs: number;
 }
 
-/** What an agent has said about a call that the receiver had offered. */
 /** The outcome that an agent gave a call from another node. The nodes exchange it under the name `word`. */
 interface ReturnedOutcome {
   readonly kind: 'word';

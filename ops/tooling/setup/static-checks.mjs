@@ -4,7 +4,7 @@
 /** @typedef {() => Promise<{ code: number, output: string }>} Check */
 
 /** The npm script of each check, with its arguments. */
-export const STATIC_CHECKS = {
+const STATIC_CHECKS = {
   format: ['format:check'],
   links: ['links'],
   types: ['tsc', '--', '-p', '.'],
@@ -13,6 +13,9 @@ export const STATIC_CHECKS = {
   'import rules': ['deps'],
   'unused code': ['unused'],
 };
+
+/** CI leaves out the types of the tests, which `npm run check` and the release check cover. It still lints them. */
+export const CI_CHECKS = { ...STATIC_CHECKS, types: ['tsc', '--', '-p', 'tsconfig.source.json'] };
 
 /**
  * @param {Run} run

@@ -43,6 +43,37 @@ const NAMED_SUITES = /** @type {const} */ (['interop', 'faults', 'long', 'releas
 const WITHOUT_DAEMONS = /^test\/(?:unit|sim)\//;
 /** The product's main job: a recorded call and an open emergency survive a power cut. */
 const MAIN_STORY = 'test/stories/site/node-failure.story.ts';
+/**
+ * The simulations, and the unit files that play long scenes on a whole panel, call control or assistant. They need no daemon, but
+ * together they cost more than all other unit files, so they belong to the second tier. artefacts/test-costs.json shows candidates.
+ */
+export const SLOW_TESTS = [
+  'test/sim/',
+  'test/unit/appliance/business/patients/assistant/campuses.test.ts',
+  'test/unit/appliance/business/patients/assistant/conversations.test.ts',
+  'test/unit/appliance/business/patients/assistant/sentences.test.ts',
+  'test/unit/appliance/business/patients/assistant/unclear-wishes.test.ts',
+  'test/unit/appliance/call-control/call-control.test.ts',
+  'test/unit/appliance/call-control/callbacks/abandoned-emergencies.test.ts',
+  'test/unit/appliance/call-control/config/open-config.test.ts',
+  'test/unit/appliance/call-control/emergency/own-calls.test.ts',
+  'test/unit/appliance/call-control/transfers/phone-transfers.test.ts',
+  'test/unit/cluster/rules/triage/model/triage-accuracy.test.ts',
+  'test/unit/cluster/rules/triage/triage-client.test.ts',
+  'test/unit/ops/membership.test.ts',
+  'test/unit/ops/reset.test.ts',
+  'test/unit/ops/spare-release.test.ts',
+  'test/unit/ops/starting-config.test.ts',
+  'test/unit/ops/upgrade.test.ts',
+  'test/unit/web-admin/auth/another-node.test.ts',
+  'test/unit/web-admin/auth/identity.test.ts',
+  'test/unit/web-admin/auth/restricted-accounts.test.ts',
+  'test/unit/web-admin/features/workforce/people/import.test.ts',
+  'test/unit/web-admin/http/fields.test.ts',
+  'test/unit/web-admin/http/openapi.test.ts',
+  'test/unit/web-admin/http/roles.test.ts',
+  'test/unit/web-admin/server.test.ts',
+];
 /** The lab's services run from bundles, which have no source maps, so the stories would add no coverage. */
 const COVERAGE_WORDS = ['test/unit/', 'test/sim/', 'test/contract/'];
 
@@ -81,6 +112,7 @@ export function listTests(folder) {
  * @returns {Suite} A file in a folder that is not named here belongs to the second tier, so it runs in CI.
  */
 export function suiteOf(test) {
+  if (SLOW_TESTS.some((slow) => test.startsWith(slow))) return 'features';
   if (WITHOUT_DAEMONS.test(test) || test === MAIN_STORY) return 'main';
   if (/^test\/(?:faults|integration|package)\//.test(test)) return 'long';
   return test.startsWith('test/interop/') ? 'interop' : 'features';

@@ -411,11 +411,11 @@ spec('the command', { deadlineMs: 30_000 }, (it, before) => {
   });
 
   it('ends with 0 and the counts when everything passed, and writes JUnit XML', async (t) => {
-    const root = makeProject(t, { 'test/unit/a.test': PASSING, 'test/sim/b.test': PASSING });
+    const root = makeProject(t, { 'test/unit/a.test': PASSING, 'test/unit/b.test': PASSING });
     const junit = join(root, 'junit.xml');
     const end = await runCommand(t, ['--root', root, '--junit', junit]);
     assert.equal([end.exitCode, end.lastLine], [0, '2 passed, 0 failed, 0 skipped'], end.output);
-    assert.match(readFileSync(junit, 'utf8'), 'name="test/sim/b.test.ts"');
+    assert.match(readFileSync(junit, 'utf8'), 'name="test/unit/b.test.ts"');
   });
 
   it("records the CPU time of each file of a batch, with that of the file's child processes", async (t) => {

@@ -74,11 +74,13 @@ export class FakeFunAsr {
         this.answer(socket);
         return;
       }
-      const knownBytes =
-        4 * (statSync(`${projectRoot}/artefacts/prompts/zh-CN/greeting.wav`).size - HEAD_BYTES);
+      // A run of unit tests alone generates no prompts.
+      const greeting = statSync(`${projectRoot}/artefacts/prompts/zh-CN/greeting.wav`, {
+        throwIfNoEntry: false,
+      });
       // A request with hotwords repeats the utterance before it.
       const isRepeat = options['hotwords'] !== '';
-      const isKnown = audio.length === knownBytes;
+      const isKnown = greeting !== undefined && audio.length === 4 * (greeting.size - HEAD_BYTES);
       if (!isRepeat && !isKnown) this.#last = this.script.shift() ?? '';
       const heard = (isRepeat ? this.biased.get(this.#last) : undefined) ?? this.#last;
       const text = isKnown ? PROMPTS['greeting']?.zh : heard;

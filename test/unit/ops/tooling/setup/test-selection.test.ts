@@ -5,6 +5,7 @@ import {
   listTests,
   parseTestArguments,
   selectTests,
+  SLOW_TESTS,
 } from '#ops/tooling/setup/test-selection.mjs';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -21,9 +22,16 @@ spec('the selection of tests', (it) => {
   });
 
   it('keeps only the long and the interoperability tests out of the two tiers', () => {
-    assert.is(foldersOf(select()), 'sim,stories,unit');
-    assert.is(foldersOf(select('--features')), 'browser,contract,stories');
+    assert.is(foldersOf(select()), 'stories,unit');
+    assert.is(foldersOf(select('--features')), 'browser,contract,sim,stories,unit');
     assert.is(foldersOf(select('--long')), 'faults,integration,package');
+  });
+
+  it('moves only existing files to the second tier', () => {
+    assert.equal(
+      SLOW_TESTS.filter((slow) => !tests.some((test) => test.startsWith(slow))),
+      [],
+    );
   });
 
   it('has only the power cut among the stories of the first tier', () => {
