@@ -1,13 +1,15 @@
-/** Turns the folders of safety-rules.ts into files, and finds their tests. */
-import { existsSync, readdirSync } from 'node:fs';
+/** Turns the folders of safety-rules.ts into files, adds the code that gathers their facts, and finds the tests. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { listFiles as listProjectFolder } from '#ops/tooling/setup/build.mjs';
+import { importsOf } from '#ops/tooling/setup/test-selection.mjs';
 import { projectRoot } from '#test/support/project-files.js';
 import { EXEMPT, SAFETY_RULES } from './safety-rules.js';
 
 export interface SafetyArea {
   /** Paths from the project root. */
   readonly sources: readonly string[];
-  /** Unit test files. They run many times in one process, so a test must not change state that outlives it. */
+  /** Test files. They run many times in one process, so a test must not change state that outlives it. */
   readonly tests: readonly string[];
 }
 
@@ -22,6 +24,44 @@ function listFiles(entry: string): readonly string[] {
   return readdirSync(join(projectRoot, entry), { recursive: true })
     .map((name) => entry + String(name))
     .filter((path) => path.endsWith('.ts') && !HAS_NO_RULE.test(path));
+}
+
+/** Returns the files from which a source imports a decision, that is, a function named `decide…`, `judge…` or `may…`. */
+function listDecisionFiles(path: string): readonly string[] {
+  const statements = readFileSync(join(projectRoot, path), 'utf8').match(/^import \{[^;]*;/gm) ?? [];
+  const decisions = statements.filter((statement) => /\b(?:decide|judge|may)[A-Z]/.test(statement));
+  return importsOf(path, decisions.join('\n'));
+}
+
+/**
+ * Returns each area with the callers of its decisions. They gather the facts, and a wrong fact harms as much as a wrong rule.
+ * A caller belongs to the area of the first decision that it imports.
+ */
+export function listAreasWithCallers(): ReadonlyMap<string, SafetyArea> {
+  const areas = [...listAreas()];
+  const areaOf = new Map(areas.flatMap(([name, { sources }]) => sources.map((source) => [source, name])));
+  const exempt = Object.values(EXEMPT).flat();
+  const others = ['appliance', 'cluster', 'ops', 'web-admin']
+    .flatMap((folder) => listProjectFolder(projectRoot, folder))
+    .filter((path) => path.endsWith('.ts') && !HAS_NO_RULE.test(path) && !path.startsWith('ops/tooling/'))
+    .filter((path) => !areaOf.has(path) && !exempt.includes(path));
+  const callers = Map.groupBy(others, (path) =>
+    listDecisionFiles(path)
+      .map((file) => areaOf.get(file))
+      .find((name) => name !== undefined),
+  );
+  return new Map(
+    areas.map(([name, { sources, tests }]) => {
+      const added = callers.get(name) ?? [];
+      return [
+        name,
+        {
+          sources: [...sources, ...added],
+          tests: [...new Set([...tests, ...added.map(ownTestOf).filter(exists)])],
+        },
+      ];
+    }),
+  );
 }
 
 export function listAreas(): ReadonlyMap<string, SafetyArea> {

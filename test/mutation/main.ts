@@ -3,7 +3,7 @@
  * a source's path. Exits with 1 if the score is below the target, and with 2 if a word selects nothing.
  */
 import { availableParallelism } from 'node:os';
-import { listAreas } from './list-areas.js';
+import { listAreasWithCallers } from './list-areas.js';
 import { SAFETY_RULES } from './safety-rules.js';
 import { summarise, testMutants, type Outcome } from './test-mutants.js';
 
@@ -17,7 +17,7 @@ const selects = (word: string, area: string, source: string): boolean =>
   word in SAFETY_RULES ? word === area : source.includes(word);
 
 const words = process.argv.slice(2);
-const areas = [...listAreas()];
+const areas = [...listAreasWithCallers()];
 const unknown = words.find(
   (word) => !areas.some(([area, { sources }]) => sources.some((source) => selects(word, area, source))),
 );

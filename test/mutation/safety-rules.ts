@@ -8,7 +8,7 @@ export interface ListedArea {
    * belongs to the area that names it, or else its nearest folder.
    */
   readonly sources: readonly string[];
-  /** Unit tests besides each source's own, which has the same path in test/unit. */
+  /** Tests besides each source's own, which has the same path in test/unit. A contract test runs on SQLite in memory. */
   readonly otherTests?: readonly string[];
 }
 
@@ -47,6 +47,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'test/unit/appliance/call-control/acd/model/emergency-ladder.test.ts',
       'test/unit/appliance/call-control/digit-rules.test.ts',
       'test/unit/appliance/call-control/emergency/missed-emergencies.test.ts',
+      'test/unit/appliance/call-control/routing/emergency-triggers.test.ts',
     ],
   },
   'emergency-list': {
@@ -115,6 +116,10 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'web-admin/features/recording/recordings/policy.ts',
       'web-admin/http/access.ts',
     ],
+    otherTests: [
+      'test/contract/patients/tickets.test.ts',
+      'test/contract/patients/tickets-departments.test.ts',
+    ],
   },
   campuses: {
     sources: [
@@ -125,6 +130,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'cluster/rules/assistant/model/read-campus.ts',
       'cluster/rules/assistant/model/read-stance.ts',
     ],
+    otherTests: ['test/contract/patients/campuses.test.ts'],
   },
   reports: {
     sources: [
@@ -263,25 +269,5 @@ export const EXEMPT: Readonly<Record<string, readonly string[]>> = {
     'ops/disks/mirrors.ts',
     'ops/disks/move-main.ts',
     'ops/disks/recordings-pair.ts',
-  ],
-  'It has unit tests, which have not been measured against mutants yet.': [
-    'appliance/business/patients/access/call-patients.ts',
-    'appliance/business/patients/access/outreach-index.ts',
-    'appliance/business/patients/access/self-service.ts',
-    'appliance/call-control/emergency/callback-hand-over.ts',
-    'appliance/call-control/emergency/phone-watch.ts',
-    'appliance/call-control/emergency/tie-trunks.ts',
-    'appliance/key-vault/access/audit-witness.ts',
-    'web-admin/features/recording/retention/clock-watch.ts',
-    'web-admin/features/recording/retention/periods.ts',
-  ],
-  'It has no unit test of its own yet, and is tested through its callers.': [
-    'appliance/business/patients/access/answered-call.ts',
-    'appliance/business/patients/access/call-origins.ts',
-    'appliance/business/patients/access/clinic-map.ts',
-    'appliance/business/patients/access/record-use.ts',
-    'appliance/call-control/emergency/hand-over-header.ts',
-    'appliance/key-vault/access/refusals.ts',
-    'web-admin/features/patients/screen-pop/model/mask-patient.ts',
   ],
 };

@@ -77,7 +77,7 @@ export class Worker {
     const child = fork(new URL('worker-main.js', import.meta.url), {
       execArgv: [],
       // The deadlines of helpers such as `waitFor` count real time, so a busy machine could make them fail a test.
-      env: { ...process.env, WARDLINE_TEST_SLOWNESS: '100' },
+      env: { ...process.env, WARDLINE_TEST_SLOWNESS: '100', WARDLINE_TEST_IN_PROCESS: '1' },
       serialization: 'advanced',
       stdio: 'ignore',
     });

@@ -1,4 +1,4 @@
-import { exists, listAreas, ownTestOf } from '#test/mutation/list-areas.js';
+import { exists, listAreas, listAreasWithCallers, ownTestOf } from '#test/mutation/list-areas.js';
 import { EXEMPT, SAFETY_RULES } from '#test/mutation/safety-rules.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -18,6 +18,15 @@ spec('the list of safety rules', (it) => {
 
   it('counts each source once', () => {
     assert.equal(sources, [...new Set(sources)]);
+  });
+
+  it("adds the code that gathers a decision's facts to that decision's area", () => {
+    const caller = 'cluster/site-role/site-role-monitor.ts';
+    const area = listAreasWithCallers().get('promotion')!;
+    assert.equal(
+      [sources.includes(caller), area.sources.includes(caller), area.tests.includes(ownTestOf(caller))],
+      [false, true, true],
+    );
   });
 
   it('has a unit test for each file in a safety folder', () => {

@@ -21,5 +21,5 @@ export async function openTableContext(t: TestContext, tables: readonly string[]
     clock,
     log,
   };
-  return context as FeatureContext & { readonly clock: FakeClock };
+  return { ...(context as FeatureContext), clock, port };
 }
