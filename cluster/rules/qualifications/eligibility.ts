@@ -169,3 +169,18 @@ export function listBarredQueues(
     .filter((queue) => decideEligibility(qualifications, agentId, queue, nowWallMs).isBarred)
     .map(({ id }) => id);
 }
+
+/** Whether a licence that has expired or was revoked bars the agent from one of the queues. */
+export function hasLapsedLicence(
+  qualifications: Qualifications,
+  agentId: string,
+  queues: readonly Queue[],
+  nowWallMs: number,
+): boolean {
+  return queues
+    .map((queue) => decideEligibility(qualifications, agentId, queue, nowWallMs))
+    .some(
+      ({ isBarred, gaps }) =>
+        isBarred && gaps.some(({ reason }) => reason === 'licenceExpired' || reason === 'licenceRevoked'),
+    );
+}

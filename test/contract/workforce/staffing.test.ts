@@ -13,6 +13,7 @@ import { resetStore } from '#test/support/business/business-node.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { answerRouting, DEMO_ROUTING, prepareStaffing } from '#test/support/staffing/staffing-site.js';
+import { putRows } from '#test/support/store/test-tables.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 
@@ -220,6 +221,34 @@ spec('rosters with the demo history', { deadlineMs: 120_000 }, (it, before) => {
       10_000,
     );
     assert.is(await scheduled(), 0);
+  });
+
+  it('propose no shift after a licence has expired, and mark one that is copied from the week before', async (t) => {
+    const { panel, manager } = await open(t, store, true);
+    const [week, next] = ['2027-03-01', '2027-03-08'];
+    const directory = panel.answers.get('directory') as { agents: readonly { id: string }[] };
+    const agents = directory.agents.map((agent) => ({ ...agent, departments: ['reception', 'pharmacy'] }));
+    panel.answers.set('directory', { ...directory, agents });
+    await panel.live.refreshDirectory();
+    const expires = Date.parse('2027-03-04T00:00:00+08:00');
+    await putRows(store, 'licences', {
+      licence_id: 'l',
+      agent_id: '1001',
+      scope: 'nurse',
+      state: 'verified',
+      verified_wall_ms: NOW,
+      expires_wall_ms: expires,
+    });
+    t.defer(() => store.execute([["DELETE FROM licences WHERE licence_id = 'l'"]], 10_000));
+    const shiftsIn = async (monday: string) => agentIn(await read(manager, monday), '1001').shifts;
+    await change(manager, week, 'fill', { source: 'proposal' });
+    const dates = (await shiftsIn(week)).map(({ date }) => date);
+    assert.ok(dates.length > 0 && dates.every((date) => date < '2027-03-04'), dates.join());
+    await change(manager, next, 'fill', { source: 'previousWeek' });
+    assert.equal(
+      (await shiftsIn(next)).map(({ violations }) => violations),
+      dates.map(() => ['licence']),
+    );
   });
 
   it("limit a supervisor to the account's departments", async (t) => {

@@ -1,6 +1,6 @@
 /** One week's roster together with everything that it is checked against. */
 import { addDays, periodOf } from '#cluster/base/calendar.js';
-import { listBarredQueues } from '#cluster/rules/qualifications/eligibility.js';
+import { hasLapsedLicence, listBarredQueues } from '#cluster/rules/qualifications/eligibility.js';
 import { readQualifications } from '#cluster/store/read-qualifications.js';
 import { DepartmentSetting, type Revised } from '../../base/department-settings.js';
 import type { DataContext } from '../../base/context.js';
@@ -16,7 +16,7 @@ import {
   type RosterRules,
   type Shift,
 } from './model/shifts.js';
-import { datesOf } from './model/week.js';
+import { datesOf, DAY_SLOTS } from './model/week.js';
 import { readRosters, type RosterRow } from './roster-store.js';
 import type { RosterAgent } from './schemas.js';
 
@@ -56,14 +56,21 @@ export async function readRosterWeek(context: StaffingContext, week: string): Pr
     readRosters(context.store, week),
     readQualifications((statement) => context.store.readReplica(statement)),
   ]);
-  // A licence or course must be valid until the end of the day.
-  const dayEnds = datesOf(week).map((date) => periodOf([date, date], context.timeZone).to);
+  // A licence or course must be valid until the end of the day. A night shift on Sunday reaches into an eighth day.
+  const dayEnds = [...datesOf(week), addDays(week, 7)].map(
+    (date) => periodOf([date, date], context.timeZone).to,
+  );
   const ofAnySeat = [...new Set(seats.flatMap(({ departments }) => departments))];
   const members = agents.map(({ id: agentId, departments, skills }): Member => {
     const own = rows.filter((row) => row.agentId === agentId);
     const availability = availabilities.get(agentId) ?? { revision: 0, value: ALWAYS_AVAILABLE };
     const served = queues.filter(({ id }) => (departments.length > 0 ? departments : ofAnySeat).includes(id));
     const empty = { week, agentId, revision: 0, draft: [], published: [], publishedWallMs: null };
+    const unlicensed = dayEnds.flatMap((wallMs, day) =>
+      hasLapsedLicence(qualifications, agentId, served, wallMs)
+        ? { start: day * DAY_SLOTS, end: (day + 1) * DAY_SLOTS }
+        : [],
+    );
     return {
       agentId,
       departments,
@@ -72,7 +79,7 @@ export async function readRosterWeek(context: StaffingContext, week: string): Pr
         const barred = listBarredQueues(qualifications, agentId, served, wallMs);
         return served.flatMap(({ id }) => (barred.includes(id) ? [] : id));
       }),
-      constraints: constraintsOf(week, rules.value, availability.value),
+      constraints: constraintsOf(week, rules.value, availability.value, unlicensed),
       availability,
       row: own.find((row) => row.week === week) ?? empty,
       neighbours: own.flatMap((row) => (row.week === week ? [] : row.draft)),

@@ -163,6 +163,10 @@ export const messages = {
     en: 'The agent is unavailable or on leave.',
     zh: '坐席此时不可排班或正在休假。',
   },
+  'violation.licence': {
+    en: "The agent's licence has expired or was revoked.",
+    zh: '坐席的执业证书已过期或被吊销。',
+  },
   'violation.shiftHours': { en: 'The shift is too long.', zh: '班次时长超过上限。' },
   'violation.rest': {
     en: 'The rest before or after this shift is too short.',

@@ -50,6 +50,14 @@ export class Coverage {
     return this.#compute(slot).get(departmentId) ?? { scheduled: 0, required: 0, missingSkills: [] };
   }
 
+  /** Returns the emergency departments that have no agent in a slot. */
+  listEmptyEmergencies(slot: number): readonly string[] {
+    const staffed = (this.#onDuty[slot] ?? []).flatMap((agent) => departmentsAt(agent, slot));
+    return this.#demands.flatMap(({ departmentId, isEmergency }) =>
+      isEmergency && !staffed.includes(departmentId) ? departmentId : [],
+    );
+  }
+
   /** Returns how much a further shift of this agent would help; 0 if it closes no gap. */
   gainOf(agent: Qualified, { start, end }: Span): number {
     let gain = 0;
@@ -108,6 +116,6 @@ export class Coverage {
   }
 }
 
-function departmentsAt({ departmentsByDay }: Qualified, slot: number): readonly string[] {
+export function departmentsAt({ departmentsByDay }: Qualified, slot: number): readonly string[] {
   return departmentsByDay[Math.floor(slot / DAY_SLOTS)] ?? [];
 }

@@ -91,18 +91,32 @@ function blockedSpans(week: string, { unavailable, leave }: Availability): reado
   });
 }
 
-export const VIOLATIONS = ['unavailable', 'shiftHours', 'rest', 'consecutiveDays', 'weeklyHours'] as const;
+export const VIOLATIONS = [
+  'unavailable',
+  'licence',
+  'shiftHours',
+  'rest',
+  'consecutiveDays',
+  'weeklyHours',
+] as const;
 export type Violation = (typeof VIOLATIONS)[number];
 
 export interface Constraints {
   readonly rules: RosterRules;
   readonly weeklyHoursMax: number;
   readonly blocked: readonly Span[];
+  /** The days on which the agent's licence has lapsed. */
+  readonly unlicensed: readonly Span[];
 }
 
-export function constraintsOf(week: string, rules: RosterRules, availability: Availability): Constraints {
+export function constraintsOf(
+  week: string,
+  rules: RosterRules,
+  availability: Availability,
+  unlicensed: readonly Span[] = [],
+): Constraints {
   const weeklyHoursMax = availability.weeklyHoursMax ?? rules.weeklyHoursMax;
-  return { rules, weeklyHoursMax, blocked: blockedSpans(week, availability) };
+  return { rules, weeklyHoursMax, blocked: blockedSpans(week, availability), unlicensed };
 }
 
 const dayOf = ({ start }: Span): number => Math.floor(start / DAY_SLOTS);
@@ -112,7 +126,7 @@ const dayOf = ({ start }: Span): number => Math.floor(start / DAY_SLOTS);
  * @param others The agent's other shifts, including those of the weeks before and after.
  */
 export function findViolations(shift: Span, others: readonly Span[], limits: Constraints): Violation[] {
-  const { rules, weeklyHoursMax, blocked } = limits;
+  const { rules, weeklyHoursMax, blocked, unlicensed } = limits;
   const rest = 2 * rules.restHoursMin;
   const worked = new Set(others.map(dayOf));
   let days = 1;
@@ -121,6 +135,7 @@ export function findViolations(shift: Span, others: readonly Span[], limits: Con
   const inWeek = others.filter(({ start }) => start >= 0 && start < shift.start);
   const isBroken: Record<Violation, boolean> = {
     unavailable: blocked.some((span) => overlaps(span, shift)),
+    licence: unlicensed.some((span) => overlaps(span, shift)),
     shiftHours: shift.end - shift.start > 2 * rules.shiftHoursMax,
     rest: others.some((other) => overlaps(other, { start: shift.start - rest, end: shift.end + rest })),
     consecutiveDays: days > rules.consecutiveDaysMax,

@@ -282,6 +282,31 @@ spec('rosters', (it) => {
     );
   });
 
+  it('leave no emergency seat empty for the sake of a busy department, with five or six agents who can take both', () => {
+    const isBusy = (slot: number): boolean => slot % 48 >= 18 && slot % 48 < 36;
+    const demands = [
+      demandOf('emergency', () => 0.1, { isEmergency: true }),
+      demandOf('office', (slot) => (isBusy(slot) ? 400 : 0)),
+    ];
+    const weekend = { unavailable: [], leave: [{ first: '2027-01-02', last: '2027-01-03' }] };
+    for (const [count, away] of [
+      [5, 0],
+      [6, 0],
+      [5, 2],
+      [6, 3],
+    ] as const) {
+      const agents = range(count).map((at) =>
+        agentOf(String(at), ['emergency', 'office'], at < away ? weekend : ALWAYS_AVAILABLE),
+      );
+      const { coverage } = propose(demands, agents);
+      assert.equal(
+        range(WEEK_SLOTS).filter((slot) => coverage.at('emergency', slot).scheduled === 0),
+        [],
+        `${String(count)} agents, of whom ${String(away)} are away at the weekend`,
+      );
+    }
+  });
+
   it('measure adherence within the period, without counting overlapping records twice', () => {
     const span = (fromWallMs: number, toWallMs: number, isWorking = true) => ({
       fromWallMs,
