@@ -61,6 +61,31 @@ spec('a polled HIS', { deadlineMs: 90_000 }, (it, before) => {
     );
   });
 
+  it('shows a booking and a discharge without a patient ID in the review list, once', async (t) => {
+    const { site, his, panel } = await open(t, 1);
+    site.book(1, { patientId: '', patientPhones: '13911119001' });
+    const discharge = {
+      id: 'V1',
+      status: 'ended',
+      class: 'I',
+      end: site.at(0, '00:00'),
+      patientPhones: '13911119002',
+    };
+    his.encounters = [discharge];
+    await site.poll();
+    const { entries } = await panel('reviews', {});
+    const shown = await Promise.all(
+      entries.map(async ({ id, type, problem }) => {
+        const { text } = await panel('reviewContent', { id });
+        return [type, problem.includes('patient ID'), /"patientPhones":"(\d+)"/.exec(text)?.[1]].join(' ');
+      }),
+    );
+    assert.equal(shown.sort(), ['pollAppointments true 13911119001', 'pollEncounters true 13911119002']);
+    for (const { id } of entries) await panel('discardReview', { id });
+    await site.poll();
+    assert.is((await panel('reviews', {})).count, 0);
+  });
+
   it('is searched by ID number or patient ID, and gets no second registration', async (t) => {
     const { his, panel } = await open(t);
     const search = async (identifier: string) => {

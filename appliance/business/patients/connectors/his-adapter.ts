@@ -195,7 +195,12 @@ export interface PolledRow {
    */
   read(): readonly HisEvent[] | undefined;
   /** Returns what is usable of an unusable row. An appointment that names its patient is unconfirmed. */
-  readDoubt(): { readonly id: string | undefined; readonly events: readonly HisEvent[] };
+  readDoubt(): {
+    readonly id: string | undefined;
+    readonly events: readonly HisEvent[];
+    /** The row's values as JSON, if it is a visit without a patient ID. */
+    readonly withoutPatient?: string;
+  };
 }
 
 /** The end is exclusive. */

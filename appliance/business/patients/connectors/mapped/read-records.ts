@@ -242,12 +242,15 @@ export function readDoubt(unusable: MappedRecord): ReturnType<PolledRow['readDou
   const record = unusable.uncounted;
   const id = attempt(() => record.get('id'));
   const patientId = attempt(() => record.getPatientId('patientId'));
-  if (
-    OPERATIONS[record.operation.name].record !== 'appointment' ||
-    id === undefined ||
-    patientId === undefined
-  )
-    return { id, events: [] };
+  const kind = OPERATIONS[record.operation.name].record;
+  if (patientId === undefined && (kind === 'appointment' || kind === 'encounter')) {
+    const values = Object.keys(record.operation.fields).map((field) => [
+      field,
+      record.findWritten(field)?.join(', '),
+    ]);
+    return { id, events: [], withoutPatient: JSON.stringify(Object.fromEntries(values)) };
+  }
+  if (kind !== 'appointment' || id === undefined || patientId === undefined) return { id, events: [] };
   const visit = attempt(() => ({ ...readBooked(record), ...getTimes(record) }));
   const hasStatus = attempt(() => record.findStatus(STATUSES.appointment)) !== undefined;
   const appointment = { id, ...visit, ...unconfirmed(hasStatus ? 'unreadable' : 'unknownStatus') };

@@ -68,6 +68,8 @@ export class PollRound {
   readonly #waiting: Row[] = [];
   /** The rows of appointments that have nothing usable but their ID. */
   readonly #unreadable: Fresh[] = [];
+  /** The values of the visits that have no patient ID. */
+  readonly #withoutPatient: string[] = [];
   /** The rows of appointments that were doubled. Only the end of a full round shows that they no longer are. */
   readonly #onceDoubled: Row[] = [];
   #rowCount = 0;
@@ -142,6 +144,7 @@ export class PollRound {
     this.#source.isCutOff ||= rows.isPartial === true;
     for (const part of split(rows, ROWS_PER_READ)) {
       for (const row of part) this.#note(row, day, askedWallMs);
+      await this.#records.holdForReview(this.#withoutPatient.splice(0), askedWallMs);
       if (this.#waiting.length >= WAITING_MAX) await this.#store(this.#waiting.splice(0));
       // This process also answers for calls.
       await this.#context.clock.sleep(0);
@@ -162,7 +165,9 @@ export class PollRound {
     if (isCounted) this.#unusableCount += 1;
     if (state !== undefined || skipped.get(digest) === 'ignored') return;
     const read = isCounted ? undefined : row.read();
-    const { id, events } = read === undefined ? row.readDoubt() : { id: undefined, events: read };
+    const { id, events, withoutPatient } =
+      read === undefined ? row.readDoubt() : { id: undefined, events: read };
+    if (withoutPatient !== undefined) this.#withoutPatient.push(withoutPatient);
     if (read === undefined) {
       if (!isCounted) this.#unusableCount += 1;
       skipped.set(digest, 'unusable');

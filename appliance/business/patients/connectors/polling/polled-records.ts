@@ -154,6 +154,29 @@ export class PolledRecords {
     await this.#feed.pause();
   }
 
+  /** Shows the integrator the rows that name no patient. Every round lists them again, so a row gets only one entry. */
+  async holdForReview(texts: readonly string[], wallMs: number): Promise<void> {
+    if (texts.length === 0) return;
+    const { keys, reviews } = this.#parts;
+    const { name: type, link, lease } = this.#feed;
+    const interfaceId = link.config.id;
+    const fresh = new Map(texts.map((text) => [keys.hash('row', interfaceId, text), text]));
+    const known = await this.#context.store.read([
+      `SELECT id FROM his_reviews WHERE id IN ${LISTED}`,
+      JSON.stringify([...fresh.keys()]),
+    ]);
+    for (const { id } of known) fresh.delete(id);
+    const problem =
+      'the row has no usable patient ID, so its patient is not contacted; correct it in the HIS';
+    const entries = [...fresh].map(([id, text]) =>
+      reviews.table.planPut(
+        { id, interfaceId, type, reason: 'invalid', problem, wallMs, content: { text } },
+        'IGNORE',
+      ),
+    );
+    if (entries.length > 0) await lease.write(entries);
+  }
+
   /** Keyed by ref. A damaged item counts as absent. */
   async #readItems(refs: readonly string[]): Promise<ReadonlyMap<string, Indexed>> {
     const { store, dataKey } = this.#context;

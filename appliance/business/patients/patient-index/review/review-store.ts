@@ -139,7 +139,7 @@ export class ReviewStore {
   /** Returns the IDs of the open entries, except those whose type rules out a report. */
   async listPossibleReports(): Promise<readonly string[]> {
     const rows = await this.#context.store.read([
-      `SELECT id ${OPEN} AND substr(type, 1, 4) NOT IN ('ADT^', 'SIU^', 'RDE^')
+      `SELECT id ${OPEN} AND substr(type, 1, 4) NOT IN ('ADT^', 'SIU^', 'RDE^') AND type NOT IN ('pollAppointments', 'pollEncounters')
         AND (reason <> 'unsupported' OR substr(type, 1, 3) IN ('ORU', 'OUL', 'MDM'))`,
     ]);
     return rows.map(({ id }) => id);
