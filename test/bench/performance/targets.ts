@@ -848,6 +848,21 @@ export const SECTIONS: readonly Section[] = [
     ],
   },
   {
+    title: 'Task list',
+    text: 'One department has 5,000 open tasks after a week of 10,000 calls a day. Each of 30 agents lists, takes and finishes a task every ten seconds, on a panel without live calls.',
+    targets: [
+      { source: 'tasks', metric: 'listMs', what: 'The list', unit: 'ms', atMost: { p95: 200 } },
+      { source: 'tasks', metric: 'nextMs', what: 'Next', unit: 'ms', atMost: { p95: 200 } },
+      {
+        source: 'tasks',
+        metric: 'eventLoopStallMs',
+        what: "Longest stall of the panel's event loop",
+        unit: 'ms',
+        atMost: { max: 50 },
+      },
+    ],
+  },
+  {
     title: 'Appointment desk',
     text:
       'An agent searches and books from a real browser during a call. The index holds 200,000 patients, or 20,000 in a quick run. ' +

@@ -207,12 +207,19 @@ spec('tasks in a browser', { deadlineMs: 240_000 }, (it, before) => {
   it('finds missed callers by department, and dismisses them together', async () => {
     const { page } = pages;
     await page.locator('.ant-segmented').getByText('All').first().click();
-    await page.getByLabel('Number, department or reason').fill('appointments');
+    const chooseDepartment = async (name: string): Promise<void> => {
+      await page.getByRole('combobox', { name: 'Department' }).click();
+      await pages.submit('**/search', () => page.locator('.ant-select-item').getByText(name).click());
+    };
+    await chooseDepartment('Appointments');
+    await page.locator('.ant-table-row').nth(2).waitFor({ state: 'detached' });
     await page.getByRole('checkbox', { name: 'Select this page' }).check();
     await page.getByRole('group', { name: 'Bulk actions' }).getByRole('button', { name: 'Dismiss' }).click();
     await button('Confirm (2)').click();
-    await page.getByText('Nothing matches the search').waitFor();
-    await page.getByLabel('Number, department or reason').fill('139-0013-9217');
+    await page.getByText('No patient is waiting for a call.').waitFor();
+    await page.getByLabel('Whole phone number').fill('139-0013-9217');
+    await page.keyboard.press('Enter');
+    await chooseDepartment('All departments');
     await page.getByRole('checkbox', { name: /9217$/ }).waitFor();
     assert.equal(
       await read("SELECT call_id FROM call_steps WHERE kind = 'missedCallDismissed' ORDER BY call_id"),

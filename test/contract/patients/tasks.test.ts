@@ -1,12 +1,18 @@
 /** The task list, through two panels on one store. The call lists are in the tests of their features. */
 import type { TaskList, TaskView } from '#appliance/business/patients/tasks/schemas.js';
+import type { TicketView } from '#appliance/business/patients/tickets/schemas.js';
+import { planDay, planSegments } from '#appliance/business/workforce/reports/plan-roll-up.js';
+import { readSegments } from '#appliance/business/workforce/reports/read-segments.js';
 import { FakeClock } from '#cluster/base/clock.js';
-import { MINUTE_MS } from '#cluster/base/durations.js';
+import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { clusterErrors } from '#cluster/errors.js';
+import { AGAIN } from '#cluster/jobs/job.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
+import { Store } from '#cluster/store/store.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { callOf, prepareScreenPop } from '#test/support/panel/screen-pop-site.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import { callbackOf, planMessage, planMissedCall, planTicket } from '#test/support/tickets/plan-calls.js';
 import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
@@ -70,12 +76,30 @@ spec('the task list', { deadlineMs: 60_000 }, (it, before) => {
     await report([]);
     const sent = (name: string) =>
       panel.commands.filter(({ method }) => method === name).map(({ params }) => params);
-    return { panel, report, sent, agent: (department = 'reception') => panel.user(['agent'], [department]) };
+    const job = panel.tasks.find(({ name }) => name === 'missed-calls')!;
+    const checkMissedCalls = async (): Promise<void> => {
+      while ((await job.run()) === AGAIN);
+    };
+    return {
+      panel,
+      report,
+      sent,
+      checkMissedCalls,
+      agent: (department = 'reception') => panel.user(['agent'], [department]),
+    };
   }
 
   async function open(t: TestContext, ...rows: readonly Statement[]) {
     await resetStore(store);
-    const tables = ['calls', 'call_steps', 'recording_parts', 'tickets', 'ticket_events', 'task_claims'];
+    const tables = [
+      'calls',
+      'call_steps',
+      'recording_parts',
+      'tickets',
+      'ticket_events',
+      'task_claims',
+      'task_events',
+    ];
     await execute(...tables.map((table): Statement => [`DELETE FROM ${table}`]), ...rows);
     return openNode(t);
   }
@@ -339,6 +363,160 @@ spec('the task list', { deadlineMs: 60_000 }, (it, before) => {
     await execute(["UPDATE tickets SET department = 'pharmacy'"]);
     await finish(user, 'voicemail.wang', 'handled', WANG_KEYS);
     assert.equal(await list(outsider), ['ticket.voicemail-wang open', 'followUp.due open']);
+  });
+
+  it('counts 4,465 missed callers, and gives the longest waits to 30 agents who press Next at once', async (t) => {
+    const callers = Array.from({ length: 4465 }, (_, at) => ({
+      callId: `c${String(at)}`,
+      number: `+86${String(13_500_000_000 + at)}`,
+      wallMs: NOW - 6 * DAY_MS + at * 1000,
+    }));
+    const again = { ...callers[0]!, callId: 'again', wallMs: NOW - 1 };
+    const { agent, checkMissedCalls } = await open(t, ...[...callers, again].map(planMissedCall));
+    const user = await agent();
+    const read = (body: object) => user<TaskList>('POST', 'tasks/search', body);
+    const summary = async () => {
+      const { tasks, total, open: waiting, counts } = await read({ offset: 4400 });
+      return [tasks.length, tasks.at(-1)?.id, total, waiting, counts];
+    };
+    const expected = [65, 'missedCall.c4464', 4465, 4465, { missedCall: 4465 }];
+    assert.equal(await summary(), expected);
+    await checkMissedCalls();
+    assert.equal(await summary(), expected);
+    assert.equal(
+      (await read({ number: '135-0000-3000' })).tasks.map(({ id }) => id),
+      ['missedCall.c3000'],
+    );
+    const users = [user];
+    while (users.length < 30) users.push(await agent());
+    assert.equal(
+      (await Promise.all(users.map((one) => take(one)))).sort(),
+      [again, ...callers.slice(1, 30)].map(({ callId }) => `missedCall.${callId}`).sort(),
+    );
+    assert.is((await read({})).open, 4435);
+  });
+
+  it('counts 600 messages and 1,100 tickets, and takes the newest of each by its ID', async (t) => {
+    const callers = Array.from({ length: 600 }, (_, at) => ({
+      callId: `m${String(at)}`,
+      number: `+86${String(13_500_000_000 + at)}`,
+      wallMs: NOW - DAY_MS + at,
+    }));
+    const tickets = Array.from({ length: 1100 }, (_, at) =>
+      planTicket({
+        ticketId: `t${String(at)}`,
+        phone: String(13_600_000_000 + at),
+        createdWallMs: NOW - 9000 + at,
+      }),
+    );
+    const { agent } = await open(t, ...callers.flatMap(planMessage), ...tickets);
+    const { counts, open: waiting } = await (await agent())<TaskList>('GET', 'tasks');
+    assert.equal([counts, waiting], [{ ticket: 1100, voicemail: 600 }, 1700]);
+    for (const id of ['voicemail.m599', 'ticket.t1099']) assert.is(await take(await agent(), { id }), id);
+  });
+
+  it('keeps a row for a missed caller only while the caller waits', async (t) => {
+    const { checkMissedCalls } = await open(
+      t,
+      planMissedCall(LI),
+      planMissedCall({ ...LI, callId: 'again', wallMs: NOW - 9 }),
+      ...planMessage(WANG),
+    );
+    const rowsAfter = async (...statements: Statement[]): Promise<string[]> => {
+      if (statements.length > 0) await execute(...statements);
+      await checkMissedCalls();
+      return read("SELECT first_call_id || ' ' || call_id FROM missed_calls");
+    };
+    t.defer(() => execute(['DELETE FROM queue_entries']));
+    assert.equal(await rowsAfter(), ['li again']);
+    const callback = `INSERT INTO queue_entries (entry_id, call_id, node, generation, revision, department, priority, number, arrived_wall_ms,
+      state, attempts, changed_wall_ms) VALUES ('entry', 'again', 'a', 1, 1, 'reception', 0, '', 0, 'waiting', 0, 0)`;
+    assert.equal(await rowsAfter([callback]), []);
+    assert.equal(await rowsAfter(["UPDATE queue_entries SET state = 'givenUp'"]), ['li again']);
+    const answered = (number: string) =>
+      planMissedCall({ callId: number, number, wallMs: NOW, answeredWallMs: NOW });
+    assert.equal(
+      await rowsAfter(answered('+13900139000')),
+      ['li again'],
+      'a number with the same last digits',
+    );
+    assert.equal(await rowsAfter(answered('13900139000')), []);
+  });
+
+  it('counts a missed caller who has waited for seven days as an expired task, but no old call from a backup', async (t) => {
+    const { panel, agent, checkMissedCalls } = await open(
+      t,
+      planMissedCall({ ...LI, callId: 'first', wallMs: NOW - 7 * DAY_MS + 1 }),
+      planMissedCall({ ...LI, wallMs: NOW - 7 * DAY_MS + 1000 }),
+      planMissedCall({ ...WANG, wallMs: NOW - 8 * DAY_MS }),
+      ['UPDATE calls SET ended_wall_ms = opened_wall_ms'],
+    );
+    const user = await agent();
+    await checkMissedCalls();
+    assert.equal(await list(user), ['missedCall.li open']);
+    await panel.clock.advance(1000);
+    await checkMissedCalls();
+    assert.equal(await list(user), []);
+    const sources = { store: new Store(store, panel.clock), dataKey, directory: () => ({}) as never };
+    const rules = { targetMsOf: () => 0, isEmergency: () => false };
+    const segments = await readSegments(sources, [NOW - 9 * DAY_MS, NOW], rules);
+    await execute(
+      planSegments(0, segments),
+      ...planDay('2026-12-28', 'Asia/Shanghai'),
+      ...planDay('2026-12-27', 'Asia/Shanghai'),
+    );
+    assert.equal(
+      await read(
+        "SELECT day, department, expired_tasks FROM report_days WHERE agent = '*' AND expired_tasks",
+      ),
+      ['2026-12-28 reception 1'],
+    );
+  });
+
+  it("records an unanswered call in the histories of the task and of its ticket, with the agent's name", async (t) => {
+    const { panel, agent } = await open(t, planTicket({ ticketId: 'rebook', createdWallMs: NOW - 9 }));
+    const user = await agent();
+    const name = panel.identity.options.cache.nameOf(panel.identity.options.cache.accounts.at(-1)!.accountId);
+    await user('POST', 'tasks/ticket.rebook/call', {});
+    await finish(user, 'ticket.rebook', 'noAnswer');
+    const { events } = await user<TicketView>('GET', 'tickets/rebook');
+    assert.equal(
+      events.slice(1).map(({ kind, actorName }) => [kind, actorName]),
+      [
+        ['called', name],
+        ['noAnswer', name],
+      ],
+    );
+    const [task] = (await user<TaskList>('GET', 'tasks')).tasks;
+    assert.equal(
+      task?.history.map(({ result, by }) => [result, by]),
+      [
+        ['dialled', name],
+        ['noAnswer', name],
+      ],
+    );
+  });
+
+  it("shows a colleague every attempt to return a missed call, but not another department's calls", async (t) => {
+    const outbound = (callId: string, department: string): Statement => [
+      `INSERT INTO calls (call_id, generation, revision, direction, dialled, party_hash, department, agent, opened_wall_ms, ended_wall_ms, end_reason)
+        SELECT ?, 1, 1, 'outbound', ?, party_hash, ?, '7001', opened_wall_ms + 1, opened_wall_ms + 2, 'noAnswer' FROM calls WHERE call_id = 'li'`,
+      callId,
+      dataKey.encrypt('calls.dialled', LI.number),
+      department,
+    ];
+    const { agent } = await open(
+      t,
+      planMissedCall(LI),
+      outbound('automatic', 'reception'),
+      outbound('other', 'pharmacy'),
+    );
+    await finish(await agent(), 'missedCall.li', 'noAnswer');
+    const [task] = (await (await agent())<TaskList>('GET', 'tasks')).tasks;
+    assert.equal(
+      [task?.history.map(({ result }) => result), task?.history[0]?.by],
+      [['callUnanswered', 'noAnswer'], '7001'],
+    );
   });
 
   it('names a source that cannot be read, and lists the others', async (t) => {

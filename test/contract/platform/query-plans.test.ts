@@ -75,7 +75,7 @@ spec('query plans', { deadlineMs: 60_000 }, (it, before) => {
       ['voicemail.old', 'voicemail.new'],
     );
     assert.is((await store.query(['SELECT * FROM open_voicemails'], 'weak', DEADLINE_MS)).length, 2);
-    const plan = await explain('wall_ms LIMIT 500');
+    const plan = await explain('ORDER BY +message.wall_ms');
     assert.match(plan, 'SEARCH message USING PRIMARY KEY');
     assert.not.match(plan, /SCAN (message|calls)/);
   });

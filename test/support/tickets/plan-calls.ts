@@ -12,6 +12,8 @@ interface Caller {
   readonly department?: string;
   readonly endReason?: string;
   readonly isEmergency?: boolean;
+  /** Makes it an answered call. */
+  readonly answeredWallMs?: number;
   readonly dataKey?: DataKeyPort;
 }
 
@@ -25,8 +27,8 @@ export function planMissedCall(caller: Caller): Statement {
     dataKey = testKey,
   } = caller;
   return [
-    `INSERT INTO calls (call_id, generation, revision, direction, caller, party_hash, department, opened_wall_ms, end_reason, is_emergency)
-      VALUES (?, 1, 1, 'inbound', ?, ?, ?, ?, ?, ?)`,
+    `INSERT INTO calls (call_id, generation, revision, direction, caller, party_hash, department, opened_wall_ms, end_reason, is_emergency,
+        answered_wall_ms) VALUES (?, 1, 1, 'inbound', ?, ?, ?, ?, ?, ?, ?)`,
     callId,
     encryptCallNumbers(dataKey, number, '').caller,
     partyHashes(dataKey, number)[0] ?? null,
@@ -34,6 +36,7 @@ export function planMissedCall(caller: Caller): Statement {
     wallMs,
     endReason,
     Number(caller.isEmergency ?? false),
+    caller.answeredWallMs ?? null,
   ];
 }
 

@@ -1,12 +1,15 @@
 /** Puts the call lists on the task list. A list is one row, and shows a patient only to the agent who has taken them. */
+import { maskNumber } from '#cluster/base/masks.js';
 import type { CallList, CallTask, ListAgent } from '#cluster/contracts/call-lists.js';
 import { AGENT_RESULTS } from '#cluster/schema/campaign-states.js';
 import type { Actor } from '../../base/model/actor.js';
 import { AGENT_ROLES, callerScopeOf } from '../../base/model/roles.js';
+import { findSupervisor } from '../access/index.js';
+import { needsAnsweredCall } from './model/results.js';
 import type { TaskPart, TaskReader, TaskSource } from './task-source.js';
 
 /** A list has no age, so it follows the other routine tasks. */
-const ROUTINE = { nature: 'routine', wallMs: Number.MAX_SAFE_INTEGER } as const;
+const ROUTINE = { category: 'routine', wallMs: Number.MAX_SAFE_INTEGER } as const;
 const AUDITED_AS = {
   callList: { taken: 'callTaskTaken', finished: 'callTaskFinished', declined: 'callTaskFinished' },
   followUp: { taken: 'followUpCallTaken', finished: 'followUpCallFinished', declined: 'followUpDeclined' },
@@ -26,8 +29,6 @@ function listPart({ context, account }: TaskReader, { kind, id, name, due, isQui
     ...ROUTINE,
     kind,
     id,
-    cause: `list ${id}`,
-    callList: 'list',
     number: '',
     due,
     obstacle: isQuiet ? 'quiet' : undefined,
@@ -53,21 +54,25 @@ function patientPart({ context, account }: TaskReader, task: CallTask): TaskPart
     ...ROUTINE,
     kind,
     id,
-    cause: `patient ${id}`,
-    callList: 'patient',
+    isHeld: true,
     name,
+    // No role sees the whole numbers of a list.
+    shownNumber: maskNumber(number),
     number,
     department: task.departmentId,
     facts: [...named(task.listName), { text: 'tasks.attempt', values: { count: String(attempts + 1) } }],
     results,
     ...(script !== undefined && { script }),
-    ...(bar !== null && { bar: `sendProblem.${bar}` }),
+    ...(bar !== null && { doNotCallReason: `sendProblem.${bar}` }),
     ...(task.mayCall && { dial }),
-    async finish({ result: given, proof }) {
+    async record({ result: given, findCall }) {
+      const callId = needsAnsweredCall(given) ? await findCall(number) : undefined;
+      const supervisor = findSupervisor(context, account, task.departmentId);
       const result = AGENT_RESULTS.find((one) => one === given);
       const done = await context.business('finishCallTask', {
         ...request,
-        ...proof,
+        ...(callId && { callId }),
+        ...(supervisor && { supervisor }),
         ...(result && { result }),
       });
       const isDeclined = result === 'declined';
@@ -80,7 +85,7 @@ function patientPart({ context, account }: TaskReader, task: CallTask): TaskPart
       // Closing a finished questionnaire is no result, but it is the end of that call.
       if (result !== undefined || kind === 'followUp')
         context.audit(account.accountId, action, id, outcome, detail);
-      return done;
+      return { isUnproven: done.isAgentsWord };
     },
   };
 }
@@ -88,9 +93,9 @@ function patientPart({ context, account }: TaskReader, task: CallTask): TaskPart
 export const callListTasks: TaskSource = {
   async list(reader) {
     const { context, account } = reader;
-    if (!AGENT_ROLES.some((role) => account.roles.includes(role))) return { parts: [] };
+    if (!AGENT_ROLES.some((role) => account.roles.includes(role))) return [];
     const { lists, task } = await context.business('callLists', agentOf(account));
     const rows = lists.filter(({ due }) => due > 0).map((list) => listPart(reader, list));
-    return { parts: task === null ? rows : [patientPart(reader, task), ...rows] };
+    return task === null ? rows : [patientPart(reader, task), ...rows];
   },
 };

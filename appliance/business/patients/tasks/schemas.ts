@@ -1,5 +1,8 @@
 /** The views of the task list. */
 import Type, { type Static } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { strict, text } from '../../base/schemas.js';
+import { PAGE_ROWS } from './model/limits.js';
 import { TASK_STATES } from './model/merge-tasks.js';
 import { TASK_RESULTS } from './model/results.js';
 
@@ -16,6 +19,13 @@ const PartView = Type.Object({
   facts: Type.Array(Fact),
 });
 export type PartView = Static<typeof PartView>;
+
+const Attempt = Type.Object({
+  wallMs: Type.Number(),
+  by: Type.String(),
+  result: Type.Enum([...TASK_RESULTS, 'dialled', 'callAnswered', 'callUnanswered']),
+});
+export type Attempt = Static<typeof Attempt>;
 
 export const TaskView = Type.Object({
   id: Type.String(),
@@ -35,14 +45,32 @@ export const TaskView = Type.Object({
   mayCall: Type.Boolean(),
   mayDismiss: Type.Boolean(),
   results: Type.Array(Type.Enum(TASK_RESULTS)),
+  history: Type.Array(Attempt, { description: 'The attempts to call and their results, oldest first.' }),
   parts: Type.Array(PartView),
 });
 export type TaskView = Static<typeof TaskView>;
 
+export const TaskFilter = Type.Object(
+  {
+    source: Type.Optional(text(250, requestHints.listedValue.en)),
+    department: Type.Optional(text(64, requestHints.idFromList.en)),
+    number: Type.Optional(text(64, requestHints.phoneNumber.en)),
+    offset: Type.Optional(
+      Type.Integer({ minimum: 0, maximum: 1e9, description: requestHints.listedValue.en }),
+    ),
+    limit: Type.Optional(
+      Type.Integer({ minimum: 1, maximum: PAGE_ROWS, description: requestHints.wholeUpTo100.en }),
+    ),
+  },
+  strict,
+);
+export type TaskFilter = Static<typeof TaskFilter>;
+
 export const TaskList = Type.Object({
-  tasks: Type.Array(TaskView),
+  tasks: Type.Array(TaskView, { description: "One page. The user's own task is first on every page." }),
+  total: Type.Integer({ description: 'The tasks of all pages.' }),
+  counts: Type.Record(Type.String(), Type.Integer(), { description: 'By kind, regardless of the filter.' }),
   open: Type.Integer({ description: 'How many the user could take now, with each patient of a call list.' }),
   failed: Type.Array(Type.String(), { description: 'The kinds that could not be read, and are missing.' }),
-  cut: Type.Array(Type.String(), { description: 'The kinds that have more than are listed.' }),
 });
 export type TaskList = Static<typeof TaskList>;

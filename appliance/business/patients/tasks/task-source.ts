@@ -1,4 +1,5 @@
 /** What a feature declares to put its work on the task list (docs/developer/tasks.md). */
+import type { Statement } from '#cluster/store/store-port.js';
 import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import type { DialReason } from '../access/index.js';
@@ -8,44 +9,52 @@ import type { PartView, TaskView } from './schemas.js';
 
 export interface Report {
   readonly result: TaskResult;
-  /** The agent's answered call to the number, and who checks a result without one (`isAgentsWord`). */
-  readonly proof: {
-    readonly callId?: string;
-    readonly supervisor?: { readonly accountId: string; readonly departmentId: string };
-  };
+  /** Returns the ID of the agent's answered call to a number. */
+  readonly findCall: (number: string) => Promise<string | undefined>;
 }
 
 /** One piece of work, with what the user who has listed it can do. Each action writes its own audit entry. */
 export interface TaskPart
-  extends Part, Omit<PartView, 'key' | 'kind'>, Pick<TaskView, 'due' | 'name' | 'script' | 'bar'> {
+  extends Part, Omit<PartView, 'key' | 'kind'>, Pick<TaskView, 'due' | 'name' | 'script'> {
   /** By default, that of its source. */
   readonly kind?: string;
+  /** By default, the number is masked according to the user's roles. */
+  readonly shownNumber?: string;
+  /** The key of a text that says why the patient must not be called. */
+  readonly doNotCallReason?: string;
   /** What the agent can record if this is the task's first part. */
   readonly results: readonly TaskResult[];
   /**
-   * Keeps whatever else would work on it away for so long. A call list reserves its next patient.
-   * @returns false if that is too late, or the list has no patient.
+   * Reserves the work in its source, for example by postponing an automatic callback.
+   * @returns false if the work is no longer available.
    */
   readonly reserve?: (forMs: number) => Promise<boolean>;
   /** Returns the number, and throws if it must not be called. Without it, the part offers no call. */
   readonly dial?: () => Promise<{ readonly number: string; readonly reason: DialReason }>;
   readonly onDialled?: () => Promise<void>;
-  /** A call list's patient gets every result, and other parts only `handled`. Without it, the part ends in another way. */
-  readonly finish?: (report: Report) => Promise<{ readonly isAgentsWord: boolean }> | Promise<void>;
+  /** Receives every result that is recorded for the part's task. */
+  readonly record?: (report: Report) => Promise<{ readonly isUnproven: boolean }> | Promise<void>;
+  /** Ends the work after the result `handled`. Without it, the work ends in another way. */
+  readonly finish?: () => Promise<void>;
 }
+
+export type ListedPart = TaskPart & { readonly kind: string; readonly key: string };
 
 export interface TaskReader {
   readonly context: ServiceContext;
   readonly account: Actor;
-  /** The page is only refreshing itself, so the list may be a few seconds old. */
-  readonly toleratesLag?: boolean;
 }
 
 export interface TaskSource {
-  /** Lists the open work of the account's departments. */
-  readonly list: (
-    reader: TaskReader,
-  ) => Promise<{ readonly parts: readonly TaskPart[]; readonly isCut?: boolean }>;
+  /**
+   * Selects the open rows that the account may see, so that the store can sort, count and page them. A source without it
+   * must have only a few parts. The parameters are unnumbered, and the columns are, in this order: the part's `id` and
+   * `cause`, the first of its number's `partyHashes`, and its `department`, `category`, `isUrgent`, `wallMs`,
+   * `renewedWallMs` (or `wallMs` again) and `assignee`.
+   */
+  readonly select?: (reader: TaskReader) => Statement;
+  /** Returns the open parts that have these IDs of `select`, or all open parts of a source without `select`. */
+  readonly list: (reader: TaskReader, ids: readonly string[]) => Promise<readonly TaskPart[]>;
   /** Lists the latest finished work. `assignee` is who has finished it. */
   readonly listDone?: (reader: TaskReader) => Promise<readonly TaskPart[]>;
 }

@@ -15,7 +15,13 @@ export { ticketForms } from './forms.js';
 export { listExistingIds, openImported } from './import-tickets.js';
 export { planOpenTicket, type NewTicket } from './open-ticket.js';
 export { readAllTickets, type ScannedTicket } from './scan-tickets.js';
-export { listCallerTickets, listContactTickets, listTicketsToCall, searchTickets } from './search-tickets.js';
+export {
+  listCallerTickets,
+  listContactTickets,
+  listTicketsToCall,
+  selectTicketsToCall,
+  searchTickets,
+} from './search-tickets.js';
 export { loadSla, readSlaTargets, saveSlaTargets } from './sla.js';
 export { TicketAlarms } from './ticket-alarms.js';
 export { fieldsOf, getTicket, planEvent, summaryOf } from './ticket-store.js';

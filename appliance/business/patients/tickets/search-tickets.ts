@@ -116,25 +116,31 @@ export async function listContactTickets(
 }
 
 /**
- * Lists the tickets that wait for a call, unresolved ones first. One that Wardline has opened for a patient waits until it is
+ * Selects the tickets that wait for a call, for the task list. One that Wardline has opened for a patient waits until it is
  * resolved. One that an agent has opened waits for its follow-up call from then on. One that has been sent to another department
  * waits for its owner's call once that department has replied. A message or a programme's exception is listed even without a number.
  */
-export async function listTicketsToCall(
-  { store, dataKey, accounts }: ServiceContext,
-  actor: Actor,
-  limit: number,
-): Promise<readonly { row: TicketRow; number: string; subject: string; assignee: string | undefined }[]> {
-  const rows = await store.readLatest([
-    `SELECT * FROM tickets INDEXED BY tickets_unclosed WHERE status <> 'closed'
-      AND (?1 IS NULL OR COALESCE(owner, department) IN (SELECT value FROM json_each(?1)))
+export function selectTicketsToCall(actor: Actor): Statement {
+  const since = 'COALESCE(resolved_wall_ms, created_wall_ms)';
+  const sql = `SELECT ticket_id, iif(channel = 'voicemail' AND contact_id IS NOT NULL, 'call ' || contact_id, 'ticket ' || ticket_id),
+      phone_hash, COALESCE(owner, department), iif(status = 'resolved', 'routine', 'request'),
+      status <> 'resolved' AND priority = 'urgent', ${since}, ${since}, iif(owner IS NULL, assignee, NULL)
+    FROM tickets INDEXED BY tickets_unclosed WHERE status <> 'closed'
+      AND (? IS NULL OR COALESCE(owner, department) IN ${LISTED})
       AND iif(status = 'resolved', owner IS NOT NULL OR (type <> 'voicemail' AND created_by <> ''),
         owner IS NULL AND created_by = '')
-      AND rated IS NOT ?3 AND channel <> 'risk' AND (phone_hash IS NOT NULL OR channel IN ('voicemail', 'followUp'))
-      ORDER BY status = 'resolved', created_wall_ms LIMIT ?2`,
-    scopeParameterOf(actor),
-    limit,
-    actor.name,
+      AND rated IS NOT ? AND channel <> 'risk' AND (phone_hash IS NOT NULL OR channel IN ('voicemail', 'followUp'))`;
+  return [sql, scopeParameterOf(actor), scopeParameterOf(actor), actor.name];
+}
+
+/** Reads some of the tickets that `selectTicketsToCall` has selected. */
+export async function listTicketsToCall(
+  { store, dataKey, accounts }: ServiceContext,
+  ticketIds: readonly string[],
+): Promise<readonly { row: TicketRow; number: string; subject: string; assignee: string | undefined }[]> {
+  const rows = await store.readLatest([
+    `SELECT * FROM tickets WHERE ticket_id IN ${LISTED}`,
+    JSON.stringify(ticketIds),
   ]);
   return rows.map((row) => {
     // The task of an assignee who has left, or who takes no calls, goes to the department.

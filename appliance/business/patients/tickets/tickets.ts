@@ -100,8 +100,13 @@ export function addComment(
 }
 
 /** Never rejects: the phone is ringing already, so a failure to note the call must not look like a failure to dial. */
-export function noteCall(context: ServiceContext, actor: Actor, ticket: TicketRow): Promise<void> {
-  const event = { eventId: context.nextId(), actor: actor.accountId, kind: 'called' } as const;
+export function noteCall(
+  context: ServiceContext,
+  actor: Actor,
+  ticket: TicketRow,
+  kind: 'called' | 'noAnswer' = 'called',
+): Promise<void> {
+  const event = { eventId: context.nextId(), actor: actor.accountId, kind };
   return context.store.write([planEvent(context, ticket.ticket_id, event)]).catch((error: unknown) => {
     context.log.warn({ err: error }, "cannot add a follow-up call to a ticket's history");
   });

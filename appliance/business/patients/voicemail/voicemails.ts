@@ -7,7 +7,8 @@ import { nowOf } from '#cluster/base/clock.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { WaitingVoicemail } from '#cluster/contracts/call-control.js';
 import { decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
-import type { Store } from '#cluster/store/store.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { LISTED, type Store } from '#cluster/store/store.js';
 import { voicemailTicketId } from '#cluster/schema/tickets.js';
 import { ofCall } from '#cluster/store/archive/history.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
@@ -16,7 +17,6 @@ import { scopeParameterOf, type Actor } from '../../base/model/actor.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
 import { changeTicket } from '../tickets/change-ticket.js';
 import { findTicket } from '../tickets/ticket-store.js';
-import { VOICEMAILS_MAX } from './model/limits.js';
 
 export interface Voicemail {
   /** Also identifies the recording. */
@@ -47,21 +47,33 @@ const SELECT = `SELECT message.call_id, message.wall_ms, ${DEPARTMENT} AS depart
     ORDER BY state IN ('waiting', 'calling') DESC, changed_wall_ms DESC LIMIT 1)
   WHERE message.kind = 'voicemailStarted' AND (?1 IS NULL OR ${DEPARTMENT} IN (SELECT value FROM json_each(?1)))`;
 
-const LISTS = {
-  // The plus sign stops SQLite from walking the time index of all messages.
-  open: `message.call_id IN open_voicemails ORDER BY +message.wall_ms LIMIT ${String(VOICEMAILS_MAX)}`,
-  handled: 'handled.call_id IS NOT NULL ORDER BY message.wall_ms DESC LIMIT 100',
-} as const;
-
+/** The plus sign stops SQLite from walking the time index of all messages. */
+const OPEN =
+  `${SELECT} AND message.call_id IN (SELECT value FROM json_each(?2)) AND handled.call_id IS NULL ORDER BY +message.wall_ms` as const;
+const HANDLED = `${SELECT} AND handled.call_id IS NOT NULL ORDER BY message.wall_ms DESC LIMIT 100` as const;
 const ONE = `${SELECT} AND message.call_id = ?2`;
 
-/** A call in which several messages were left is listed once, because they are played and handled together. */
+/** Selects the actor's open messages for the task list. */
+export function selectVoicemails(actor: Actor): Statement {
+  const sql = `SELECT call_id, 'call ' || call_id, party_hash, ${DEPARTMENT}, 'message', false, message.wall_ms, message.wall_ms, NULL
+    FROM open_voicemails CROSS JOIN call_steps message USING (call_id) CROSS JOIN calls USING (call_id)
+    WHERE +message.kind = 'voicemailStarted' AND (? IS NULL OR ${DEPARTMENT} IN ${LISTED})`;
+  return [sql, scopeParameterOf(actor), scopeParameterOf(actor)];
+}
+
+/**
+ * Lists the open messages of these calls, or else the latest handled ones. A call in which several messages were left is listed
+ * once, because they are played and handled together.
+ */
 export async function listVoicemails(
   { store, dataKey }: DataContext,
   actor: Actor,
-  list: keyof typeof LISTS,
+  callIds?: readonly string[],
 ): Promise<Voicemail[]> {
-  const rows = await store.readLatest([`${SELECT} AND ${LISTS[list]}`, scopeParameterOf(actor)]);
+  const scope = scopeParameterOf(actor);
+  const rows = await (callIds
+    ? store.readLatest([OPEN, scope, JSON.stringify(callIds)])
+    : store.readLatest([HANDLED, scope]));
   return [...new Map(rows.map((row) => [row.call_id, row])).values()].map((row) => ({
     callId: row.call_id,
     wallMs: row.wall_ms,

@@ -108,6 +108,7 @@ spec('an agent whose account one person has reset', (it) => {
       'POST /api/consents/search',
       'POST /api/consents',
       'GET /api/tasks',
+      'POST /api/tasks/search',
       'POST /api/tasks/take',
       'POST /api/tasks/:id/call',
       'POST /api/calls/:callId/number',

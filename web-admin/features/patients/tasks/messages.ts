@@ -7,6 +7,7 @@ export const messages = {
   'tasks.take': { en: 'Take', zh: '领取' },
   'tasks.call': { en: 'Call', zh: '呼叫' },
   'tasks.all': { en: 'All', zh: '全部' },
+  'tasks.allDepartments': { en: 'All departments', zh: '全部科室' },
   'tasks.count': { en: '{count} to call', zh: '{count} 位待呼叫' },
   'tasks.todo': { en: 'Patients waiting for a call', zh: '等待去电的患者' },
   'tasks.none': { en: 'No patient is waiting for a call.', zh: '目前没有待呼叫的患者。' },
@@ -15,7 +16,7 @@ export const messages = {
   'tasks.who': { en: 'Patient', zh: '患者' },
   'tasks.what': { en: 'Task', zh: '任务' },
   'tasks.since': { en: 'Since', zh: '时间' },
-  'tasks.search': { en: 'Number, department or reason', zh: '号码、科室或原因' },
+  'tasks.search': { en: 'Whole phone number', zh: '完整电话号码' },
   'tasks.named': { en: '{name}', zh: '{name}' },
   'tasks.noNumber': { en: 'No phone number', zh: '无电话号码' },
   'tasks.attempt': { en: 'Attempt {count}', zh: '第 {count} 次呼叫' },
@@ -24,17 +25,13 @@ export const messages = {
     en: 'Cannot be read now, and missing here: {kinds}',
     zh: '暂时无法读取，未列出：{kinds}',
   },
-  'tasks.cut': {
-    en: 'Too many to list: {kinds}. The others appear as these are dealt with.',
-    zh: '数量过多，未全部列出：{kinds}。处理后会显示其余任务。',
-  },
   'tasks.dismiss': { en: 'Dismiss', zh: '无需回拨' },
   'tasks.dismissNote': {
     en: 'These callers leave the list without a call back. Messages and emergency callers are finished one at a time.',
     zh: '这些来电者将从列表中移除，不再回拨。留言和急救来电只能逐个处理。',
   },
   'tasks.handledSure': { en: 'Finish this task without calling?', zh: '不呼叫，直接完成该任务？' },
-  'tasks.agentsWord': {
+  'tasks.unproven': {
     en: 'No call to this patient was answered. Your result has gone to a supervisor in a ticket, and nothing else has changed.',
     zh: '未接通该患者的电话。您记录的结果已生成工单交坐席主管核实，其他内容均未更改。',
   },
@@ -55,6 +52,9 @@ export const messages = {
   'taskResult.noAnswer': { en: 'No answer', zh: '无人接听' },
   'taskResult.wrongNumber': { en: 'Wrong number', zh: '号码错误' },
   'taskResult.release': { en: 'Give back', zh: '退回' },
+  'taskResult.dialled': { en: 'Dialled', zh: '已拨打' },
+  'taskResult.callAnswered': { en: 'Call answered', zh: '已接通' },
+  'taskResult.callUnanswered': { en: 'Call not answered', zh: '未接通' },
   'audit.taskTaken': { en: 'Took a task', zh: '领取任务' },
   'audit.taskReturned': { en: 'Gave a task back', zh: '退回任务' },
 } satisfies TextTable;

@@ -1,13 +1,16 @@
 /** Routes for the task list. Other features supply the tasks through the hook `taskSources`. */
+import type { FastifyRequest } from 'fastify';
 import Type from 'typebox';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import { nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { Tasks, type TaskReader } from '#appliance/business/patients/tasks/index.js';
+import { PAGE_ROWS } from '#appliance/business/patients/tasks/model/limits.js';
 import { TASK_RESULTS } from '#appliance/business/patients/tasks/model/results.js';
 import { TASK_VIEWERS } from '#appliance/business/patients/tasks/model/roles.js';
-import { TaskList, TaskView } from '#appliance/business/patients/tasks/schemas.js';
+import { TaskFilter, TaskList, TaskView } from '#appliance/business/patients/tasks/schemas.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { routeWith } from '#web-admin/http/route.js';
+import { auditNumberSearch } from '../../telephony/calls/number-search.js';
 import { dialPatient, findCallProof } from '../screen-pop/call-access.js';
 import { DialResult } from '../tickets/schemas.js';
 import type { Parts } from './feature.js';
@@ -20,10 +23,12 @@ const key = text(250, requestHints.idFromList.en);
 const keys = Type.Array(key, { maxItems: KEYS_MAX, description: requestHints.idFromList.en });
 const params = Type.Object({ id: key }, strict);
 
-function tasksOf({ hooks, context, account, toleratesLag = false }: Parts & TaskReader): Tasks {
+/** @param request A page that only refreshes itself reads from the replica. */
+function tasksOf({ hooks, context, account }: Parts & TaskReader, request?: FastifyRequest): Tasks {
   const sources = Object.fromEntries(hooks.flatMap(({ taskSources = {} }) => Object.entries(taskSources)));
-  const read = toleratesLag ? { ...context, store: context.store.toleratingLag() } : context;
-  return new Tasks(sources, { context: read, account, toleratesLag });
+  const toleratesLag = request?.headers['x-wardline-read'] === 'replica';
+  const store = toleratesLag ? context.store.toleratingLag() : context.store;
+  return new Tasks(sources, { context: { ...context, store }, account });
 }
 
 const route = routeWith<Parts>();
@@ -31,7 +36,7 @@ const route = routeWith<Parts>();
 export const routes = {
   'GET /api/tasks': route({
     summary:
-      "List the open tasks of the account's departments, the first 20 of them, or the latest finished ones",
+      "List the first 100 open tasks of the account's departments, the first 20, or the latest finished ones",
     access: TASK_VIEWERS,
     query: Type.Object(
       {
@@ -43,14 +48,27 @@ export const routes = {
     ),
     response: TaskList,
     handle({ parts, account, request, query: { list } }) {
-      const toleratesLag = request.headers['x-wardline-read'] === 'replica';
-      const tasks = tasksOf({ ...parts, account, toleratesLag });
-      return list === 'done' ? tasks.listDone() : tasks.list(list === 'head' ? HEAD_ROWS : undefined);
+      const tasks = tasksOf({ ...parts, account }, request);
+      return list === 'done'
+        ? tasks.listDone()
+        : tasks.list({ limit: list === 'head' ? HEAD_ROWS : PAGE_ROWS });
+    },
+  }),
+  'POST /api/tasks/search': route({
+    summary:
+      "List a page of the open tasks of the account's departments, by kind, department or whole number",
+    access: TASK_VIEWERS,
+    body: TaskFilter,
+    response: TaskList,
+    handle({ parts, account, request, body }) {
+      auditNumberSearch(parts, account, body.number);
+      return tasksOf({ ...parts, account }, request).list({ limit: PAGE_ROWS, ...body });
     },
   }),
   'POST /api/tasks/take': route({
     summary: 'Reserve a task for 30 minutes: the named one, or the next of one source or of any; audited',
     access: AGENT_ROLES,
+    priority: 'interactive',
     body: Type.Object({ id: Type.Optional(key), source: Type.Optional(key) }, strict),
     response: Type.Object({ task: nullable(TaskView) }),
     handle: async ({ parts, account, body }) => ({
@@ -85,8 +103,10 @@ export const routes = {
         description: 'No call was answered, so the result has gone to a supervisor.',
       }),
     }),
-    handle: ({ parts, account, params: { id }, body }) =>
-      tasksOf({ ...parts, account }).finish(id, body, (number) => findCallProof(parts, account, number)),
+    async handle({ parts, account, params: { id }, body: { result, seen } }) {
+      const findCall = (number: string) => findCallProof(parts, account, number);
+      return { isAgentsWord: await tasksOf({ ...parts, account }).finish(id, { result, findCall }, seen) };
+    },
   }),
   'POST /api/tasks/dismiss': route({
     summary:

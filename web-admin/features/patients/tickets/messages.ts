@@ -128,6 +128,7 @@ export const messages = {
   'ticketChannel.manual': { en: 'Entered by hand', zh: '手工录入' },
   'ticketEvent.created': { en: 'Created', zh: '创建工单' },
   'ticketEvent.changed': { en: 'Changed', zh: '修改' },
+  'ticketEvent.noAnswer': { en: 'The call was not answered', zh: '去电无人接听' },
   'ticketEvent.called': { en: 'Follow-up call dialled', zh: '拨打回访电话' },
   'ticketEvent.escalated': { en: 'Escalated', zh: '超时升级' },
   'ticketEvent.attached': { en: 'File attached', zh: '添加附件' },

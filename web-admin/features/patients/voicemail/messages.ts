@@ -59,6 +59,10 @@ export const messages = {
   'nav.missedCalls': { en: 'Missed call', zh: '未接来电' },
   'step.announcementExit': { en: 'Closing announcement ended', zh: '结束语播报结束' },
   'step.voicemailExit': { en: 'Left the mailbox', zh: '离开语音信箱' },
+  'step.missedCallExpired': {
+    en: 'Left the task list without a call back',
+    zh: '超期未回拨，已移出任务列表',
+  },
   'step.missedCallDismissed': { en: 'Dismissed from the missed calls', zh: '标记为无需回拨' },
   'audit.missedCallDismissed': { en: 'Missed call dismissed', zh: '将未接来电标记为无需回拨' },
   'audit.voicemailGranted': { en: 'Standing voicemail grant signed', zh: '签署科室留言长期授权' },

@@ -1,5 +1,5 @@
-/** The task that keeps the phones' message lamps up to date, and the routes of the standing grants. */
-import { listWaiting } from '#appliance/business/patients/voicemail/index.js';
+/** The jobs that keep the phones' message lamps and the missed calls up to date, and the routes of the standing grants. */
+import { checkMissedCalls, listWaiting } from '#appliance/business/patients/voicemail/index.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { Parts } from './feature.js';
 import { addRenewalAlarm, grantRoutes } from './grant-routes.js';
@@ -25,6 +25,13 @@ function scheduleLamps({ store, commands, schedule }: Parts): void {
 
 export function setUp(parts: Parts): void {
   scheduleLamps(parts);
+  // Every node runs this, because the node that is responsible for the site may still have the previous release.
+  parts.schedule({
+    name: 'missed-calls',
+    topics: ['missed_calls'],
+    pauseMs: 200,
+    run: async () => ((await checkMissedCalls(parts.context)) ? AGAIN : IDLE),
+  });
   addRenewalAlarm(parts);
 }
 

@@ -1,5 +1,4 @@
 /** Puts the callers who wait for a call on the task list: messages, callbacks and missed calls. */
-import { scopeParameterOf } from '#appliance/business/base/model/actor.js';
 import { callerScopeOf, isInScope } from '#appliance/business/base/model/roles.js';
 import type { TaskPart, TaskReader, TaskSources } from '#appliance/business/patients/tasks/index.js';
 import {
@@ -8,17 +7,15 @@ import {
   listMissedCalls,
   listVoicemails,
   resolveVoicemailTicket,
+  selectMissedCalls,
+  selectVoicemails,
   type MissedCall,
   type Voicemail,
 } from '#appliance/business/patients/voicemail/index.js';
-import { MISSED_CALLS_MAX, VOICEMAILS_MAX } from '#appliance/business/patients/voicemail/model/limits.js';
 import type { SnapshotCall } from '#web-admin/site-state/site-snapshot.js';
 import { sendCallCommand } from '../../telephony/calls/routes.js';
 import { handleVoicemail } from '../tickets/handle-voicemail.js';
 import type { Parts } from './feature.js';
-
-/** The query of missed calls reads a week of CDRs, so the idle agents of a department share its result. */
-const SHARED_MS = 15_000;
 
 function returning(callId: string, number: string) {
   return {
@@ -36,7 +33,7 @@ function messagePart(parts: Parts, { context, account }: TaskReader, message: Vo
   return {
     ...returning(callId, caller),
     id: callId,
-    nature: 'message',
+    category: 'message',
     wallMs,
     department,
     assignee: handledBy,
@@ -64,7 +61,7 @@ function callbackPart(parts: Parts, { context, account }: TaskReader, callback: 
   return {
     ...returning(ofCallId, caller.number),
     id: call,
-    nature: 'ring',
+    category: 'callRequest',
     wallMs: openedWallMs,
     department: departmentId ?? undefined,
     obstacle: ringingSeatIds.length > 0 ? 'busy' : undefined,
@@ -79,14 +76,15 @@ function callbackPart(parts: Parts, { context, account }: TaskReader, callback: 
 }
 
 function missedPart({ context, account }: TaskReader, missed: MissedCall): TaskPart {
-  const { callId, firstCallId, caller, wallMs, department, endReason, isEmergency, calls, attempts } = missed;
+  const { callId, firstCallId, caller, department, endReason, isEmergency, calls, attempts } = missed;
   return {
     ...returning(callId, caller),
     // The agent keeps the task if the caller calls again.
     cause: `call ${firstCallId}`,
     id: callId,
-    nature: 'ring',
-    wallMs,
+    category: 'callRequest',
+    wallMs: missed.firstWallMs,
+    renewedWallMs: missed.wallMs,
     department,
     isUrgent: isEmergency,
     facts: [
@@ -100,25 +98,22 @@ function missedPart({ context, account }: TaskReader, missed: MissedCall): TaskP
 }
 
 export function taskSources(parts: Parts): TaskSources {
-  const { live, clock } = parts;
-  const shared = new Map<string | null, { readonly atMs: number; readonly calls: Promise<MissedCall[]> }>();
+  const { live } = parts;
   /** A caller who is still leaving the message, or whom a callback has reached, is not called by a second agent. */
   const unlessOnTheLine = (listed: readonly TaskPart[]): TaskPart[] => {
     const calls = live.siteSnapshot().calls.filter(({ callback }) => callback === undefined);
     const ids = new Set(calls.map(({ callId, ofCallId = callId }) => ofCallId));
     return listed.map((part) => (ids.has(part.callId ?? '') ? { ...part, obstacle: 'busy' } : part));
   };
-  const listMessages = async (reader: TaskReader, list: 'open' | 'handled'): Promise<TaskPart[]> =>
-    (await listVoicemails(reader.context, reader.account, list)).map((one) =>
+  const listMessages = async (reader: TaskReader, callIds?: readonly string[]): Promise<TaskPart[]> =>
+    (await listVoicemails(reader.context, reader.account, callIds)).map((one) =>
       messagePart(parts, reader, one),
     );
   return {
     voicemail: {
-      async list(reader) {
-        const listed = await listMessages(reader, 'open');
-        return { parts: unlessOnTheLine(listed), isCut: listed.length >= VOICEMAILS_MAX };
-      },
-      listDone: (reader) => listMessages(reader, 'handled'),
+      select: ({ account }) => selectVoicemails(account),
+      list: async (reader, ids) => unlessOnTheLine(await listMessages(reader, ids)),
+      listDone: (reader) => listMessages(reader),
     },
     callback: {
       // An emergency's callback belongs to the list of emergencies.
@@ -130,24 +125,15 @@ export function taskSources(parts: Parts): TaskSources {
             ({ callback, emergency, departmentId }) =>
               callback !== undefined && emergency === null && isInScope(scope, departmentId),
           );
-        return Promise.resolve({
-          parts: unlessOnTheLine(waiting.map((one) => callbackPart(parts, reader, one))),
-        });
+        return Promise.resolve(unlessOnTheLine(waiting.map((one) => callbackPart(parts, reader, one))));
       },
     },
     missedCall: {
-      async list(reader) {
-        const { context, account, toleratesLag } = reader;
-        const [scope, atMs] = [scopeParameterOf(account), clock.monotonicMs()];
-        let known = shared.get(scope);
-        if (known === undefined || toleratesLag !== true || atMs - known.atMs >= SHARED_MS)
-          shared.set(scope, (known = { atMs, calls: listMissedCalls(context, account) }));
-        const calls = await known.calls;
-        return {
-          parts: calls.map((one) => missedPart(reader, one)),
-          isCut: calls.length >= MISSED_CALLS_MAX,
-        };
-      },
+      select: ({ account }) => selectMissedCalls(account),
+      list: async (reader, ids) =>
+        (await listMissedCalls(reader.context, reader.account, ids)).map((missed) =>
+          missedPart(reader, missed),
+        ),
     },
   };
 }

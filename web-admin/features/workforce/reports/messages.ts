@@ -149,6 +149,7 @@ export const messages = {
   'kpi.handleTime': { en: 'AHT', zh: '平均处理时长' },
   'kpi.occupancy': { en: 'Occupancy', zh: '坐席占用率' },
   'kpi.transferRate': { en: 'Transfer rate', zh: '转接率' },
+  'kpi.expiredTasks': { en: 'Expired tasks', zh: '超期未回拨' },
   'kpi.callbackSuccess': { en: 'Callbacks reached', zh: '回拨接通率' },
   'kpi.selfService': { en: 'IVR self-service', zh: 'IVR 自助率' },
   'kpi.repeatRate': { en: 'Repeat callers', zh: '重复来电率' },
@@ -211,6 +212,10 @@ export const messages = {
   'kpiHelp.transferRate': {
     en: 'Calls that an agent transferred ÷ contacts handled.',
     zh: '坐席转出的通话数 ÷ 处理量。',
+  },
+  'kpiHelp.expiredTasks': {
+    en: 'Missed callers who left the task list after seven days without a call back. Each counts on the day of the last missed call.',
+    zh: '七天内未获回拨而移出任务列表的未接来电者，计入最后一次来电的日期。',
   },
   'kpiHelp.callbackSuccess': {
     en: 'Callback attempts that the patient answered ÷ callback attempts.',
@@ -301,6 +306,7 @@ export const messages = {
   'reportKind.unqueued': { en: 'Incoming call', zh: '来电' },
   'reportKind.callback': { en: 'Callback', zh: '回拨' },
   'reportKind.outbound': { en: 'Outgoing call', zh: '呼出' },
+  'reportKind.expired': { en: 'Expired task', zh: '超期任务' },
   'reportKind.rating': { en: 'Rating', zh: '评价' },
   'reportKind.ticket': { en: 'Ticket', zh: '工单' },
   'reportOutcome.answered': { en: 'Answered', zh: '已接听' },

@@ -4,28 +4,37 @@ import { MINUTE_MS } from '#cluster/base/durations.js';
 /** How long a task stays reserved, and how long Next passes over one that was given back. */
 export const CLAIM_MS = 30 * MINUTE_MS;
 
+/**
+ * A task's parts are in this order.
+ * - `message`: a caller has said something that an agent must hear.
+ * - `request`: other work for which a patient waits, such as a ticket.
+ * - `callRequest`: a caller only waits for a call, so any call from the department serves it.
+ * - `routine`: the hospital wants to call.
+ */
+export const CATEGORIES = ['message', 'request', 'callRequest', 'routine'] as const;
+
 /** What merging needs to know of one piece of open work. */
 export interface Part {
-  /** Names the cause, such as the call in which a message was left. Parts with one cause are one task. */
-  readonly cause: string;
+  /**
+   * Names the cause, such as the call in which a message was left. Parts with one cause are one task, and a claim names them.
+   * A part without a cause is a task of its own, which only its source reserves.
+   */
+  readonly cause?: string;
+  /** Whether the source has reserved the part for the user. */
+  readonly isHeld?: boolean;
+  /** When the patient began to wait. */
   readonly wallMs: number;
+  /** When the patient last asked again. */
+  readonly renewedWallMs?: number;
   readonly department?: string | undefined;
   /** Empty if unknown. */
   readonly number: string;
-  /**
-   * - `message`: a caller has said something that an agent must hear.
-   * - `ring`: a caller only waits for a call, so any call from the department serves it.
-   * - `request`: other work for which a patient waits.
-   * - `routine`: the hospital wants to call.
-   */
-  readonly nature: 'message' | 'ring' | 'request' | 'routine';
+  readonly category: (typeof CATEGORIES)[number];
   readonly isUrgent?: boolean;
   /** The only account that may take it. */
   readonly assignee?: string | undefined;
   /** Why it cannot be taken now: its caller is on the line or being called, or it is outside the contact hours. */
   readonly obstacle?: 'busy' | 'quiet' | undefined;
-  /** For a call list, which reserves its patients itself: the list, or the patient whom the user has taken from it. */
-  readonly callList?: 'list' | 'patient';
 }
 
 /** The last thing that an agent did with a cause. */
@@ -49,6 +58,8 @@ export interface Task<P extends Part> {
   readonly state: (typeof TASK_STATES)[number];
   /** The account that has taken it, or to which it is assigned. */
   readonly by: string | undefined;
+  /** Whether a colleague or an automatic callback is calling the number, for any task. Next then passes over it. */
+  readonly isNumberInUse?: boolean;
 }
 
 export interface Viewer {
@@ -58,8 +69,6 @@ export interface Viewer {
   readonly identify: (number: string) => string;
 }
 
-const NATURES: readonly Part['nature'][] = ['message', 'request', 'ring', 'routine'];
-
 const isUrgent = (parts: readonly Part[]): boolean => parts.some((part) => part.isUrgent === true);
 const findAssignee = (parts: readonly Part[]): string | undefined =>
   parts.find(({ assignee }) => assignee !== undefined)?.assignee;
@@ -67,7 +76,7 @@ const findAssignee = (parts: readonly Part[]): string | undefined =>
 /** An agent may have corrected the number in a message's ticket, for example to the one that the caller has named. */
 function calledOf<P extends Part>(parts: readonly [P, ...P[]]): P {
   const known = parts.filter(({ number }) => number !== '');
-  return known.find(({ nature }) => nature === 'request') ?? known[0] ?? parts[0];
+  return known.find(({ category }) => category === 'request') ?? known[0] ?? parts[0];
 }
 
 function stateOf(
@@ -76,17 +85,17 @@ function stateOf(
   accountId: string,
 ): Pick<Task<Part>, 'state' | 'by'> {
   const holder = findHolder(parts, claims);
-  if (holder === accountId || parts.some(({ callList }) => callList === 'patient'))
+  if (holder === accountId || parts.some(({ isHeld }) => isHeld === true))
     return { state: 'mine', by: accountId };
   if (holder !== undefined) return { state: 'taken', by: holder };
   const by = findAssignee(parts);
   if (by !== undefined && by !== accountId) return { state: 'assigned', by };
   // A caller who has called again since the attempt is waiting again.
-  const isLater = parts.every(({ cause, wallMs }) => {
+  const isLater = parts.every(({ cause = '', wallMs, renewedWallMs = wallMs }) => {
     const claim = claims.get(cause);
     return (
       claim !== undefined &&
-      claim.wallMs >= wallMs &&
+      claim.wallMs >= renewedWallMs &&
       (claim.state === 'noAnswer' || claim.account === accountId)
     );
   });
@@ -95,14 +104,50 @@ function stateOf(
 }
 
 function findHolder(parts: readonly Part[], claims: ReadonlyMap<string, Claim>): string | undefined {
-  return parts.map(({ cause }) => claims.get(cause)).find((claim) => claim?.state === 'taken')?.account;
+  return parts.map(({ cause = '' }) => claims.get(cause)).find((claim) => claim?.state === 'taken')?.account;
 }
 
 /**
- * Every part is in exactly one task. A number does not identify a patient, so across causes only rings are merged: they join
- * the oldest message or ring of their number and department. Emergencies and a colleague's work stay apart.
- * @returns The user's own task first, then the urgent ones, those for which a patient waits, and the rest; each oldest first.
+ * Puts every part in exactly one group. A number does not identify a patient, so across causes only call requests are merged:
+ * they join the oldest message or call request of their number and department. Emergencies and a colleague's work stay apart.
  */
+function groupParts<P extends Part>(
+  all: readonly P[],
+  claims: ReadonlyMap<string, Claim>,
+  identify: Viewer['identify'],
+): [P, ...P[]][] {
+  const sorted = all.toSorted(
+    (a, b) => CATEGORIES.indexOf(a.category) - CATEGORIES.indexOf(b.category) || a.wallMs - b.wallMs,
+  );
+  const groups: [P, ...P[]][] = [];
+  const byCaller = new Map<string, P[]>();
+  for (const members of Map.groupBy(sorted, (part) => part.cause ?? part).values()) {
+    const parts = [...members] as [P, ...P[]];
+    const [{ category, department }] = parts;
+    const { number } = calledOf(parts);
+    const mayMerge = number !== '' && !isUrgent(parts) && findAssignee(parts) === undefined;
+    const caller = JSON.stringify([department, identify(number)]);
+    const earlier = byCaller.get(caller);
+    const holders = new Set([findHolder(parts, claims), findHolder(earlier ?? [], claims)]);
+    holders.delete(undefined);
+    if (mayMerge && category === 'callRequest' && earlier !== undefined && holders.size < 2) {
+      earlier.push(...parts);
+      continue;
+    }
+    groups.push(parts);
+    if (mayMerge && earlier === undefined && (category === 'message' || category === 'callRequest'))
+      byCaller.set(caller, parts);
+  }
+  return groups;
+}
+
+function rankOf(task: Task<Part>): number {
+  if (task.state === 'mine') return 0;
+  if (task.isUrgent) return 1;
+  return task.parts[0].category === 'routine' ? 3 : 2;
+}
+
+/** @returns The user's own task first, then the urgent ones, those for which a patient waits, and the rest; each oldest first. */
 export function mergeTasks<P extends Part>(
   all: readonly P[],
   stored: readonly Claim[],
@@ -111,52 +156,26 @@ export function mergeTasks<P extends Part>(
   const claims = new Map(
     stored.filter(({ wallMs }) => wallMs + CLAIM_MS > nowWallMs).map((claim) => [claim.cause, claim]),
   );
-  const sorted = all.toSorted(
-    (a, b) => NATURES.indexOf(a.nature) - NATURES.indexOf(b.nature) || a.wallMs - b.wallMs,
-  );
-  const groups: [P, ...P[]][] = [];
-  const byCaller = new Map<string, P[]>();
-  for (const members of Map.groupBy(sorted, ({ cause }) => cause).values()) {
-    const parts = [...members] as [P, ...P[]];
-    const [{ nature, department }] = parts;
-    const { number } = calledOf(parts);
-    const isOrdinary = number !== '' && !isUrgent(parts) && findAssignee(parts) === undefined;
-    const caller = JSON.stringify([department, identify(number)]);
-    const host = byCaller.get(caller);
-    const holders = new Set([findHolder(parts, claims), findHolder(host ?? [], claims)]);
-    holders.delete(undefined);
-    if (isOrdinary && nature === 'ring' && host !== undefined && holders.size < 2) {
-      host.push(...parts);
-      continue;
-    }
-    groups.push(parts);
-    if (isOrdinary && host === undefined && (nature === 'message' || nature === 'ring'))
-      byCaller.set(caller, parts);
-  }
-  const rankOf = ({ state, isUrgent: urgent, parts }: Task<P>): number =>
-    [state === 'mine', urgent, parts[0].nature !== 'routine', true].indexOf(true);
-  return groups
-    .map((parts) => ({
-      parts,
-      called: calledOf(parts),
-      wallMs: Math.min(...parts.map(({ wallMs }) => wallMs)),
-      isUrgent: isUrgent(parts),
-      ...stateOf(parts, claims, accountId),
-    }))
-    .sort((a, b) => rankOf(a) - rankOf(b) || a.wallMs - b.wallMs);
-}
-
-/** Lists what Next may give out, best first. It leaves out a number that a colleague or a callback is calling for another task. */
-export function listNext<P extends Part>(
-  tasks: readonly Task<P>[],
-  identify: Viewer['identify'],
-): readonly Task<P>[] {
-  const engaged = new Set(
+  const tasks = groupParts(all, claims, identify).map((parts) => ({
+    parts,
+    called: calledOf(parts),
+    wallMs: Math.min(...parts.map(({ wallMs }) => wallMs)),
+    isUrgent: isUrgent(parts),
+    ...stateOf(parts, claims, accountId),
+  }));
+  const numbersInUse = new Set(
     tasks
       .filter(({ state, called }) => (state === 'taken' || state === 'busy') && called.number !== '')
       .map(({ called }) => identify(called.number)),
   );
-  return tasks.filter(({ state, called }) => state === 'open' && !engaged.has(identify(called.number)));
+  return tasks
+    .map((task) => ({ ...task, isNumberInUse: numbersInUse.has(identify(task.called.number)) }))
+    .sort((a, b) => rankOf(a) - rankOf(b) || a.wallMs - b.wallMs);
+}
+
+/** Whether Next may give the task to the user. */
+export function mayOffer({ state, isNumberInUse }: Task<Part>): boolean {
+  return state === 'open' && isNumberInUse !== true;
 }
 
 /** Whether the user may work on the task now. */
@@ -166,5 +185,5 @@ export function mayTake({ state }: Pick<Task<Part>, 'state'>): boolean {
 
 /** Whether the task may be dismissed with others, without being opened. A message or an emergency needs its own decision. */
 export function mayDismiss(task: Task<Part>): boolean {
-  return mayTake(task) && !task.isUrgent && task.parts.every(({ nature }) => nature === 'ring');
+  return mayTake(task) && !task.isUrgent && task.parts.every(({ category }) => category === 'callRequest');
 }

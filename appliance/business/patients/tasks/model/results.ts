@@ -24,10 +24,14 @@ const SPOKEN_RESULTS: readonly TaskResult[] = [
   'deceased',
 ];
 
+export function needsAnsweredCall(result: TaskResult | undefined): boolean {
+  return SPOKEN_RESULTS.some((spoken) => spoken === result);
+}
+
 /**
  * Whether a result rests only on the agent's word. In every call list, such a result ends the agents' attempts and goes to a
  * supervisor in a ticket. It changes nothing else: not the HIS, the do-not-contact list or a follow-up plan.
  */
 export function isAgentsWord(result: TaskResult | undefined, hasSpoken: boolean): boolean {
-  return !hasSpoken && SPOKEN_RESULTS.some((one) => one === result);
+  return !hasSpoken && needsAnsweredCall(result);
 }

@@ -16,6 +16,7 @@ export const SEGMENT_STEPS = [
   'ivrExit',
   'surveyStarted',
   'handedOver',
+  'missedCallExpired',
   'ended',
 ] as const;
 
@@ -210,9 +211,26 @@ function withWholeCall(call: EndedCall, drafts: readonly Draft[]): readonly Draf
   return [{ kind: 'unqueued', wallMs: openedWallMs, department, agent, outcome, ...whole }, ...drafts];
 }
 
+function draftExpiry(call: EndedCall): readonly Draft[] {
+  if (findStep(call, 'missedCallExpired') === undefined) return [];
+  return [
+    {
+      kind: 'expired',
+      wallMs: call.openedWallMs,
+      department: call.department ?? '',
+      agent: '',
+      outcome: 'unanswered',
+    },
+  ];
+}
+
 /** A call between two seats has no segments. */
 export function segmentsOfCall(call: EndedCall, rules: QueueRules): readonly Segment[] {
-  const drafts = [...withWholeCall(call, draftIncoming(call, rules)), ...draftOutgoing(call)];
+  const drafts = [
+    ...withWholeCall(call, draftIncoming(call, rules)),
+    ...draftOutgoing(call),
+    ...draftExpiry(call),
+  ];
   const handled = drafts.filter(({ talkMs }) => talkMs !== undefined);
   return drafts.map((draft, part) => {
     const isAgentsLast = handled.findLast(({ agent }) => agent === draft.agent) === draft;

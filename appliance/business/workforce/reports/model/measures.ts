@@ -50,6 +50,7 @@ export const COUNTS = {
   selfServed: "used_ivr = 1 AND outcome IN ('selfServed', 'selfService')",
   callbacksDialled: "kind = 'callback'",
   callbacksReached: "kind = 'callback' AND outcome = 'answered'",
+  expiredTasks: "kind = 'expired'",
   ratings: 'score IS NOT NULL',
   satisfied: `score >= ${String(SATISFIED_SCORE_MIN)}`,
   responsesDue: 'is_response_in_time IS NOT NULL',

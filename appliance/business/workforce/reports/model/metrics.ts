@@ -53,6 +53,7 @@ const DEFINITIONS = {
   occupancy: { unit: 'percent', of: (all) => divide(100 * all.busyMs, all.busyMs + all.readyMs) },
   transferRate: share('transferred', 'handled', 'transferred'),
   callbackSuccess: share('callbacksReached', 'callbacksDialled', 'callbacksDialled'),
+  expiredTasks: count('expiredTasks'),
   selfService: share('selfServed', 'ivrCalls', 'ivrCalls'),
   repeatRate: share('repeatCalls', 'identifiedCalls', 'repeatCalls'),
   csat: share('satisfied', 'ratings', 'ratings'),

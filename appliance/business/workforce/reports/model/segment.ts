@@ -9,6 +9,7 @@ export type Channel = (typeof CHANNELS)[number];
  * - `unqueued`: an incoming call that reached no queue, or whose first visit differs from it in outcome or quarter hour.
  * - `callback`: one attempt to call a patient back.
  * - `outbound`: any other call to an external number.
+ * - `expired`: a missed call that left the task list without a call back, at the time of the call.
  * - `rating`: a survey response, at the time when the survey was offered.
  * - `ticket`: a ticket, at the time of its creation.
  */
@@ -18,6 +19,7 @@ export const SEGMENT_KINDS = [
   'unqueued',
   'callback',
   'outbound',
+  'expired',
   'rating',
   'ticket',
 ] as const;

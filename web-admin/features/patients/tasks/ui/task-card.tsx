@@ -52,6 +52,19 @@ export function Parts({ task, reload }: TaskProps): ReactNode {
   });
 }
 
+export function Attempts({ task: { history, parts } }: Pick<TaskProps, 'task'>): ReactNode {
+  const { t, dateTime } = useTranslator();
+  const texts = getInstalled().taskKinds[parts[0]?.kind ?? '']?.results ?? {};
+  return history.map(({ wallMs, by, result }) => {
+    const label = texts[result as TaskResult]?.label;
+    return (
+      <div key={`${String(wallMs)} ${result}`} className="hint">
+        {dateTime(wallMs)} · {by} · {label ? t(label) : codeText(t, 'taskResult', result)}
+      </div>
+    );
+  });
+}
+
 export function Patient({
   task: { name, number, due, isUrgent, parts },
 }: Pick<TaskProps, 'task'>): ReactNode {
@@ -91,7 +104,7 @@ export function TaskCard({ task, reload }: TaskProps): ReactNode {
         () => callApi('POST /api/tasks/:id/result', { params: { id }, body }),
         ({ isAgentsWord }) => {
           sessionStorage.removeItem(DIALLED_KEY);
-          if (isAgentsWord) modal.warning({ content: t('tasks.agentsWord') });
+          if (isAgentsWord) modal.warning({ content: t('tasks.unproven') });
         },
       );
     const isUncalled = result === 'handled' && !hasDialled;
@@ -116,6 +129,9 @@ export function TaskCard({ task, reload }: TaskProps): ReactNode {
         {mayCall && <CallButton label={t('tasks.call')} dial={dial} />}
       </Flex>
       <Parts task={task} reload={reload} />
+      <div>
+        <Attempts task={task} />
+      </div>
       {script}
       {Form && <Form reload={reload} />}
       {notice}

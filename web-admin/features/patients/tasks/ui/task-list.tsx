@@ -14,7 +14,7 @@ import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { useCall } from '../../tickets/ui/call-button.tsx';
-import { factsText, kindText, NO_QUORUM_TIMEOUT_MS, Parts, Patient } from './task-card.tsx';
+import { Attempts, factsText, kindText, NO_QUORUM_TIMEOUT_MS, Parts, Patient } from './task-card.tsx';
 
 export const REFRESH_MS = 15_000;
 const DISMISS_TIMEOUT_MS = 120_000;
@@ -68,7 +68,7 @@ export function TakeButton(props: {
   );
 }
 
-/** @param props.isHead Leaves out the search, the selection and some columns, to fit into the workspace. */
+/** @param props.isHead Leaves out the selection and some columns, to fit into the workspace. */
 export function TaskTable(props: {
   readonly list: TaskList;
   readonly source?: string | undefined;
@@ -78,6 +78,7 @@ export function TaskTable(props: {
   const { t, dateTime, department, phone } = useTranslator();
   const reload = useReloadTasks();
   const mayWork = useHasRole(...AGENT_ROLES);
+  const failed = list.failed.map((kind) => kindText(t, kind)).join(' · ');
   const hasOwn = list.tasks[0]?.state === 'mine';
   const departmentOf = (task: TaskView): string =>
     task.department === undefined ? '' : department(task.department);
@@ -90,13 +91,6 @@ export function TaskTable(props: {
       return callApi('POST /api/tasks/dismiss', { body: { seen } }, DISMISS_TIMEOUT_MS);
     },
   };
-  const textOf = (task: TaskView): string =>
-    [
-      task.number,
-      phone(task.number),
-      departmentOf(task),
-      ...task.parts.map((part) => factsText(t, part)),
-    ].join(' ');
   const stateOf = ({ id, state, by }: TaskView): ReactNode => (
     <span className="row-acts">
       {mayWork && (state === 'open' || state === 'later') && <TakeButton id={id} isHolding={hasOwn} />}
@@ -105,24 +99,24 @@ export function TaskTable(props: {
   );
   return (
     <>
-      {(['failed', 'cut'] as const).map((gap) => {
-        const kinds = list[gap].map((kind) => kindText(t, kind)).join(' · ');
-        return kinds !== '' && <Notice key={gap} type="warning" title={t(`tasks.${gap}`, { kinds })} />;
-      })}
+      {failed !== '' && <Notice type="warning" title={t('tasks.failed', { kinds: failed })} />}
       <BulkTable<TaskView>
         className="task-table"
         idOf={({ id }) => id}
         nameOf={({ number, parts }) => phone(number) || kindText(t, parts[0]?.kind ?? '')}
-        {...(!isHead && { search: { label: t('tasks.search'), textOf } })}
         actions={mayWork && !isHead ? [dismiss] : []}
         reload={reload}
         rows={list.tasks.filter(({ parts }) => source === undefined || parts[0]?.kind === source)}
-        pageSize={50}
         showHeader={!isHead}
         emptyText={t('tasks.none')}
         columns={[
           column(t('tasks.who'), (task) => <Patient task={task} />),
-          column(t('tasks.what'), (task) => <Parts task={task} reload={reload} />),
+          column(t('tasks.what'), (task) => (
+            <>
+              <Parts task={task} reload={reload} />
+              {!isHead && <Attempts task={task} />}
+            </>
+          )),
           column(t('calls.department'), departmentOf, { hidden: isHead }),
           column(
             t('tasks.since'),

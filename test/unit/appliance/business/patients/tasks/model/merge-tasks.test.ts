@@ -1,6 +1,6 @@
 import {
-  listNext,
   mayDismiss,
+  mayOffer,
   mayTake,
   mergeTasks,
   type Claim,
@@ -20,11 +20,11 @@ const identify = (number: string): string => number.replace('+86', '');
 
 /** Each is from the same caller and department, and has its own cause. */
 const partOf =
-  (nature: Part['nature']) =>
+  (category: Part['category']) =>
   (name: string, changes: Partial<Part> = {}): Named => ({
     name,
     cause: name,
-    nature,
+    category,
     wallMs: 1000,
     department: 'eye',
     number: '13800138000',
@@ -32,7 +32,7 @@ const partOf =
   });
 const [message, ring, request, routine] = [
   partOf('message'),
-  partOf('ring'),
+  partOf('callRequest'),
   partOf('request'),
   partOf('routine'),
 ];
@@ -162,10 +162,10 @@ cases(
     ["is the user's own after taking any part", { parts: both, claims: [claim('r', 'me')] }, 'mine me true'],
     [
       "is the user's own for a call list's patient",
-      { parts: [routine('p', { callList: 'patient' })] },
+      { parts: [routine('p', { isHeld: true })] },
       'mine me true',
     ],
-    ['is open for the call list itself', { parts: [routine('l', { callList: 'list' })] }, 'open - true'],
+    ['is open for the call list itself', { parts: [routine('l')] }, 'open - true'],
     ['is taken if a colleague has any part', { parts: both, claims: [claim('r', 'li')] }, 'taken li false'],
     [
       'is taken until 30 minutes have passed',
@@ -211,7 +211,7 @@ cases(
     ],
     [
       'is open if the caller has called again since',
-      { parts: [ring('r', { wallMs: NOW - 4 })], claims: [claim('r', 'li', 'noAnswer')] },
+      { parts: [ring('r', { renewedWallMs: NOW - 4 })], claims: [claim('r', 'li', 'noAnswer')] },
       'open - true',
     ],
     [
@@ -222,7 +222,7 @@ cases(
   ],
 );
 
-cases('Next offers', (given: Given) => listNext(merge(given), identify).map(nameOf), [
+cases('Next offers', (given: Given) => merge(given).filter(mayOffer).map(nameOf), [
   ['the open tasks', { parts: [message('m'), message('n')] }, ['m', 'n']],
   [
     'no task that is for later',

@@ -1,0 +1,2 @@
+/** The most tasks in one answer. */
+export const PAGE_ROWS = 100;
