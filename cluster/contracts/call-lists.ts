@@ -54,8 +54,8 @@ export const CALL_LISTS_CONTRACT = {
   }>(),
   /**
    * Without a result, the patient returns to the list.
-   * @param callId The agent's answered call to the number. Without it, what the patient is said to have answered is only
-   *   the agent's word: it goes to a supervisor in a ticket, and changes nothing else.
+   * @param callId The agent's answered call to the number. Without it, what the patient is said to have answered is
+   *   unproven: it goes to a supervisor in a ticket, and changes nothing else.
    */
   finishCallTask: method({
     id,
@@ -64,7 +64,7 @@ export const CALL_LISTS_CONTRACT = {
     callId: optional(id),
     /** Who gets that ticket. */
     supervisor: optional(object({ accountId: text(200), departmentId: id })),
-  }).returns<{ readonly isAgentsWord: boolean }>(),
+  }).returns<{ readonly isUnproven: boolean }>(),
 };
 
 export type CallListsContract = typeof CALL_LISTS_CONTRACT;

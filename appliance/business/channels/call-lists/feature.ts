@@ -14,7 +14,7 @@ import { retryIfChanged } from '../../base/retry-if-changed.js';
 import { businessErrors } from '../../errors.js';
 import type { OutreachIndex } from '../../patients/access/outreach-index.js';
 import { CLAIM_MS } from '../../patients/tasks/model/merge-tasks.js';
-import { isAgentsWord } from '../../patients/tasks/model/results.js';
+import { lacksProof } from '../../patients/tasks/model/results.js';
 import { planOpenTicket } from '../../patients/tickets/open-ticket.js';
 import { loadSla } from '../../patients/tickets/sla.js';
 import type { CallListSupplier, HeldPatient } from './supplier.js';
@@ -27,7 +27,8 @@ type Index = Pick<OutreachIndex, 'indexMessages'>;
 const TAKE_ATTEMPTS = 20;
 const CHECK_SUBJECT =
   '未接通的外呼结果，请坐席主管核实 A result without an answered call: supervisor to check';
-const CLAIMS: Readonly<Record<string, string>> = {
+/** What the agent has reported, for the supervisor's ticket. */
+const RESULT_TEXTS: Readonly<Record<string, string>> = {
   confirmed: '患者确认就诊 confirms the appointment',
   reached: '已告知患者 has been told',
   wrongNumber: '号码错误，患者未获通知 wrong number, so the patient has not been told',
@@ -94,15 +95,15 @@ export class CallListsFeature implements Feature {
     return { number: task.number, isOwnList };
   }
 
-  async #finish(request: FinishRequest): Promise<{ readonly isAgentsWord: boolean }> {
+  async #finish(request: FinishRequest): Promise<{ readonly isUnproven: boolean }> {
     const { result, callId = null } = request;
     const held = await this.#getHeld(request);
     if (result !== undefined && !held.task.results.includes(result))
       throw businessErrors.BUSINESS_BAD_PARAM({ field: 'result', expected: held.task.results.join(', ') });
-    const isUnproven = isAgentsWord(result, callId !== null || held.isVerified === true);
+    const isUnproven = lacksProof(result, callId !== null || held.isVerified === true);
     if (isUnproven) await this.#askSupervisor(held, request);
-    await held.finish({ result, callId, isAgentsWord: isUnproven });
-    return { isAgentsWord: isUnproven };
+    await held.finish({ result, callId, isUnproven });
+    return { isUnproven };
   }
 
   /** Opens one ticket for a task, however often it is repeated. */
@@ -120,7 +121,7 @@ export class CallListsFeature implements Feature {
       patientRef,
       phone: task.number,
       subject: CHECK_SUBJECT,
-      description: `${description} (${agent}: ${CLAIMS[result] ?? declined})`.trim(),
+      description: `${description} (${agent}: ${RESULT_TEXTS[result] ?? declined})`.trim(),
       createdBy: '',
       createdWallMs: nowOf(clock),
     });

@@ -10,8 +10,8 @@ export interface Outcome {
   /** Undefined returns the patient to the list. */
   readonly result: AgentResult | undefined;
   readonly callId: string | null;
-  /** The result ends the agents' attempts, and must change nothing else. */
-  readonly isAgentsWord: boolean;
+  /** No answered call proves the result. It ends the agents' attempts, and must change nothing else. */
+  readonly isUnproven: boolean;
 }
 
 export interface HeldPatient {

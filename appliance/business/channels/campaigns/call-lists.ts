@@ -50,10 +50,10 @@ async function findHeld(parts: CampaignParts, { agent }: ListAgent): Promise<Hel
   const { settings } = campaign;
   const { name, kind, departmentId, callText, asksAnswer = false } = withTextsFor(settings, content);
   const results = AGENT_RESULTS.filter((one) => asksAnswer || (one !== 'confirmed' && one !== 'declined'));
-  const decide = ({ result, callId, isAgentsWord }: Outcome): Recipient => {
+  const decide = ({ result, callId, isUnproven }: Outcome): Recipient => {
     if (result === 'deceased') {
       const called = { ...recipient, callId, attempts: attempts + 1 };
-      return isAgentsWord
+      return isUnproven
         ? { ...called, state: 'unknown', result: 'noOutcome' }
         : { ...called, state: 'cancelled', result };
     }
@@ -96,10 +96,9 @@ async function findHeld(parts: CampaignParts, { agent }: ListAgent): Promise<Hel
       return current !== undefined;
     },
     async finish(outcome) {
-      if (outcome.result === 'doNotContact' && !outcome.isAgentsWord)
+      if (outcome.result === 'doNotContact' && !outcome.isUnproven)
         await setOptOut(parts, { number: recipient.content.number, isOptedOut: true, by: agent });
-      if (outcome.result === 'deceased' && !outcome.isAgentsWord)
-        await reportDeath(parts, settings, recipient);
+      if (outcome.result === 'deceased' && !outcome.isUnproven) await reportDeath(parts, settings, recipient);
       await recipients.save([await writeAnswer(parts, decide(outcome))]);
     },
   };

@@ -57,12 +57,12 @@ function findReserved(parts: FollowUpParts, agent: ListAgent): Promise<Contact |
   return findCurrent(parts, `agent = ?1 AND ${IN_SCOPE} ORDER BY c.id`, agent.agent, scopeOf(agent));
 }
 
-function decideFinish(contact: Contact, { result, isAgentsWord }: Outcome, nowWallMs: number): Contact {
+function decideFinish(contact: Contact, { result, isUnproven }: Outcome, nowWallMs: number): Contact {
   const released = { ...contact, ...UNVERIFIED, agent: null };
   if (contact.state !== 'open') return released;
   if (result === undefined) return { ...released, agentDueWallMs: nowWallMs };
   if (result !== 'noAnswer' && result !== 'wrongNumber')
-    return isAgentsWord ? { ...released, agentDueWallMs: null } : released;
+    return isUnproven ? { ...released, agentDueWallMs: null } : released;
   const agentAttempts = contact.agentAttempts + 1;
   const isRetried = result === 'noAnswer' && agentAttempts < ATTEMPTS_MAX;
   return {
@@ -113,7 +113,7 @@ async function findHeld(parts: FollowUpParts, agent: ListAgent): Promise<HeldPat
     async finish(outcome) {
       const said = outcome.result && CALL_OUTCOMES[outcome.result];
       // After too many failed checks, a wrong number is the only result, and says nothing about the number.
-      if (said !== undefined && !outcome.isAgentsWord && mayCall) {
+      if (said !== undefined && !outcome.isUnproven && mayCall) {
         // The count tells this report from an earlier one that was withdrawn.
         const released = {
           ...decideFinish(contact, outcome, nowOf(clock)),
@@ -121,7 +121,7 @@ async function findHeld(parts: FollowUpParts, agent: ListAgent): Promise<HeldPat
         };
         return finishCall(parts, released, said, '', { number: followed?.number ?? '', by: agent.agent });
       }
-      const hasDeclined = outcome.result === 'declined' && !outcome.isAgentsWord;
+      const hasDeclined = outcome.result === 'declined' && !outcome.isUnproven;
       if (hasDeclined) await decline(parts, contact);
       const current = hasDeclined ? await contacts.find('c.id = ?', contact.id) : contact;
       await contacts.save(decideFinish(current ?? contact, outcome, nowOf(clock)));

@@ -77,15 +77,15 @@ function patientPart({ context, account }: TaskReader, task: CallTask): TaskPart
       });
       const isDeclined = result === 'declined';
       const action = AUDITED_AS[kind][isDeclined ? 'declined' : 'finished'];
-      const outcome = action === 'followUpDeclined' && done.isAgentsWord ? 'refused' : 'done';
+      const outcome = action === 'followUpDeclined' && done.isUnproven ? 'refused' : 'done';
       const detail = {
         ...((kind === 'callList' || (result !== undefined && !isDeclined)) && { campaignResult: given }),
-        ...(done.isAgentsWord && { accessProof: 'agentsWord' }),
+        ...(done.isUnproven && { accessProof: 'agentsWord' }),
       };
       // Closing a finished questionnaire is no result, but it is the end of that call.
       if (result !== undefined || kind === 'followUp')
         context.audit(account.accountId, action, id, outcome, detail);
-      return { isUnproven: done.isAgentsWord };
+      return done;
     },
   };
 }

@@ -29,9 +29,9 @@ export function needsAnsweredCall(result: TaskResult | undefined): boolean {
 }
 
 /**
- * Whether a result rests only on the agent's word. In every call list, such a result ends the agents' attempts and goes to a
+ * Whether a result reports what the patient has said although no call was answered. In every call list, such a result ends the agents' attempts and goes to a
  * supervisor in a ticket. It changes nothing else: not the HIS, the do-not-contact list or a follow-up plan.
  */
-export function isAgentsWord(result: TaskResult | undefined, hasSpoken: boolean): boolean {
+export function lacksProof(result: TaskResult | undefined, hasSpoken: boolean): boolean {
   return !hasSpoken && needsAnsweredCall(result);
 }

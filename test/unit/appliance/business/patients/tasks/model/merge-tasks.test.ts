@@ -30,7 +30,7 @@ const partOf =
     number: '13800138000',
     ...changes,
   });
-const [message, ring, request, routine] = [
+const [message, callRequest, request, routine] = [
   partOf('message'),
   partOf('callRequest'),
   partOf('request'),
@@ -47,77 +47,105 @@ const merge = ({ parts, claims = [] }: Given) =>
   mergeTasks(parts, claims, { accountId: 'me', nowWallMs: NOW, identify });
 const nameOf = ({ parts }: { parts: readonly Named[] }): string => parts.map(({ name }) => name).join('+');
 
-cases('the tasks that parts become', (given: Given) => merge(given).map(nameOf), [
+cases('merging parts into tasks', (given: Given) => merge(given).map(nameOf), [
   [
-    'are one for a message, its ticket and its callback',
-    { parts: [ring('callback', { cause: 'm' }), request('ticket', { cause: 'm' }), message('m')] },
+    'makes one task of a message, its ticket and its callback',
+    { parts: [callRequest('callback', { cause: 'm' }), request('ticket', { cause: 'm' }), message('m')] },
     ['m+ticket+callback'],
   ],
   [
-    'are one for a message and its transferred ticket',
+    'makes one task of a message and its transferred ticket',
     { parts: [message('m'), request('ticket', { cause: 'm', department: 'icu' })] },
     ['m+ticket'],
   ],
-  ['are one for a message and a missed call of its caller', { parts: [ring('r'), message('m')] }, ['m+r']],
   [
-    'are one for a callback and a missed call',
-    { parts: [ring('late', { wallMs: 2000 }), ring('early')] },
+    'makes one task of a message and a missed call of its caller',
+    { parts: [callRequest('r'), message('m')] },
+    ['m+r'],
+  ],
+  [
+    'makes one task of a callback and a missed call',
+    { parts: [callRequest('late', { wallMs: 2000 }), callRequest('early')] },
     ['early+late'],
   ],
   [
-    'are one for two forms of a number',
-    { parts: [message('m'), ring('r', { number: '+8613800138000' })] },
+    'makes one task of two forms of a number',
+    { parts: [message('m'), callRequest('r', { number: '+8613800138000' })] },
     ['m+r'],
   ],
-  ['are two for two messages, which must each be heard', { parts: [message('m'), message('n')] }, ['m', 'n']],
   [
-    'give a missed call to the older of two messages',
-    { parts: [message('n', { wallMs: 2000 }), ring('r'), message('m')] },
+    'makes separate tasks of two messages, which must each be heard',
+    { parts: [message('m'), message('n')] },
+    ['m', 'n'],
+  ],
+  [
+    'gives a missed call to the older of two messages',
+    { parts: [message('n', { wallMs: 2000 }), callRequest('r'), message('m')] },
     ['m+r', 'n'],
   ],
-  ['are two for two numbers', { parts: [message('m'), ring('r', { number: '13800138001' })] }, ['m', 'r']],
-  ['are two for two departments', { parts: [message('m'), ring('r', { department: 'icu' })] }, ['m', 'r']],
   [
-    'are two for withheld numbers',
-    { parts: [message('m', { number: '' }), ring('r', { number: '' })] },
+    'makes separate tasks of two numbers',
+    { parts: [message('m'), callRequest('r', { number: '13800138001' })] },
     ['m', 'r'],
   ],
-  ['keep a missed emergency apart', { parts: [message('m'), ring('r', { isUrgent: true })] }, ['r', 'm']],
-  ['add nothing to a missed emergency', { parts: [ring('e', { isUrgent: true }), ring('r')] }, ['e', 'r']],
   [
-    'keep a missed call out of a ticket for the same number',
-    { parts: [request('t'), ring('r')] },
+    'makes separate tasks of two departments',
+    { parts: [message('m'), callRequest('r', { department: 'icu' })] },
+    ['m', 'r'],
+  ],
+  [
+    'makes separate tasks of withheld numbers',
+    { parts: [message('m', { number: '' }), callRequest('r', { number: '' })] },
+    ['m', 'r'],
+  ],
+  [
+    'keeps a missed emergency apart',
+    { parts: [message('m'), callRequest('r', { isUrgent: true })] },
+    ['r', 'm'],
+  ],
+  [
+    'adds nothing to a missed emergency',
+    { parts: [callRequest('e', { isUrgent: true }), callRequest('r')] },
+    ['e', 'r'],
+  ],
+  [
+    'keeps a missed call out of a ticket for the same number',
+    { parts: [request('t'), callRequest('r')] },
     ['t', 'r'],
   ],
-  ["keep a missed call out of a call list's patient", { parts: [routine('p'), ring('r')] }, ['r', 'p']],
-  ['keep a ticket out of a message', { parts: [message('m'), request('t')] }, ['m', 't']],
   [
-    "keep a missed call out of a colleague's message",
-    { parts: [message('m'), request('t', { cause: 'm', assignee: 'li' }), ring('r')] },
+    "keeps a missed call out of a call list's patient",
+    { parts: [routine('p'), callRequest('r')] },
+    ['r', 'p'],
+  ],
+  ['keeps a ticket out of a message', { parts: [message('m'), request('t')] }, ['m', 't']],
+  [
+    "keeps a missed call out of a colleague's message",
+    { parts: [message('m'), request('t', { cause: 'm', assignee: 'li' }), callRequest('r')] },
     ['m+t', 'r'],
   ],
   [
-    'keep a missed call out of a message whose ticket has another number',
-    { parts: [message('m'), request('t', { cause: 'm', number: '13900139000' }), ring('r')] },
+    'keeps a missed call out of a message whose ticket has another number',
+    { parts: [message('m'), request('t', { cause: 'm', number: '13900139000' }), callRequest('r')] },
     ['m+t', 'r'],
   ],
   [
-    'stay two while two agents have them',
-    { parts: [message('m'), ring('r')], claims: [claim('m', 'li'), claim('r', 'wu')] },
+    'keeps a message and a missed call apart while two agents have them',
+    { parts: [message('m'), callRequest('r')], claims: [claim('m', 'li'), claim('r', 'wu')] },
     ['m', 'r'],
   ],
   [
-    'are one if one agent has both',
-    { parts: [message('m'), ring('r')], claims: [claim('m', 'li'), claim('r', 'li')] },
+    'joins a message and a missed call that one agent has taken',
+    { parts: [message('m'), callRequest('r')], claims: [claim('m', 'li'), claim('r', 'li')] },
     ['m+r'],
   ],
   [
-    'are one if an agent has one of them',
-    { parts: [message('m'), ring('r')], claims: [claim('r', 'li')] },
+    'joins a message and a missed call if an agent has taken only one of them',
+    { parts: [message('m'), callRequest('r')], claims: [claim('r', 'li')] },
     ['m+r'],
   ],
   [
-    'are in the order: own, urgent, waiting patients by age, routine',
+    'lists the own task first, then urgent ones, then waiting patients by age, then routine calls',
     {
       parts: [
         routine('routine', { wallMs: 1 }),
@@ -131,28 +159,32 @@ cases('the tasks that parts become', (given: Given) => merge(given).map(nameOf),
     ['own', 'urgent', 'old', 'new', 'routine'],
   ],
   [
-    'are as old as their oldest part',
-    { parts: [message('m', { wallMs: 30 }), ring('r', { wallMs: 10 }), request('t', { wallMs: 20 })] },
+    'gives a task the age of its oldest part',
+    { parts: [message('m', { wallMs: 30 }), callRequest('r', { wallMs: 10 }), request('t', { wallMs: 20 })] },
     ['m+r', 't'],
   ],
   [
-    'are urgent if any part is',
+    'makes a task urgent if any of its parts is',
     { parts: [message('n', { wallMs: 1 }), message('m'), request('t', { cause: 'm', isUrgent: true })] },
     ['m+t', 'n'],
   ],
 ]);
 
 cases('the part whose number is dialled', (parts: readonly Named[]) => merge({ parts })[0]?.called.name, [
-  ['is the first', [message('m'), ring('r')], 'm'],
+  ['is the first part of a task without a ticket', [message('m'), callRequest('r')], 'm'],
   ['is the ticket, which an agent may have corrected', [message('m'), request('t', { cause: 'm' })], 't'],
   ['is not a ticket without a number', [message('m'), request('t', { cause: 'm', number: '' })], 'm'],
-  ['is any that has a number', [message('m', { number: '' }), ring('r', { cause: 'm' })], 'r'],
-  ['is the first if none has one', [message('m', { number: '' })], 'm'],
+  [
+    'is a later part if only that has a number',
+    [message('m', { number: '' }), callRequest('r', { cause: 'm' })],
+    'r',
+  ],
+  ['is the first part if no part has a number', [message('m', { number: '' })], 'm'],
 ]);
 
-const both = [message('m'), ring('r')];
+const both = [message('m'), callRequest('r')];
 cases(
-  'the state of a task, who has it, and whether the user may take it',
+  'a task',
   (given: Given) =>
     merge(given)
       .map((task) => `${task.state} ${task.by ?? '-'} ${String(mayTake(task))}`)
@@ -165,15 +197,15 @@ cases(
       { parts: [routine('p', { isHeld: true })] },
       'mine me true',
     ],
-    ['is open for the call list itself', { parts: [routine('l')] }, 'open - true'],
+    ['is open if it is a routine call without a claim', { parts: [routine('l')] }, 'open - true'],
     ['is taken if a colleague has any part', { parts: both, claims: [claim('r', 'li')] }, 'taken li false'],
     [
-      'is taken until 30 minutes have passed',
+      'stays taken until 30 minutes after a colleague has taken it',
       { parts: both, claims: [claim('m', 'li', 'taken', NOW - HALF_HOUR_MS + 1)] },
       'taken li false',
     ],
     [
-      'is open again after them',
+      'is open again 30 minutes after a colleague has taken it',
       { parts: both, claims: [claim('m', 'li', 'taken', NOW - HALF_HOUR_MS)] },
       'open - true',
     ],
@@ -185,7 +217,7 @@ cases(
     ['is open for its assignee', { parts: [request('t', { assignee: 'me' })] }, 'open me true'],
     [
       'is busy while a callback rings',
-      { parts: [message('m'), ring('r', { obstacle: 'busy' })] },
+      { parts: [message('m'), callRequest('r', { obstacle: 'busy' })] },
       'busy - false',
     ],
     ['is quiet outside the contact hours', { parts: [routine('l', { obstacle: 'quiet' })] }, 'quiet - false'],
@@ -210,13 +242,13 @@ cases(
       'open - true',
     ],
     [
-      'is open if the caller has called again since',
-      { parts: [ring('r', { renewedWallMs: NOW - 4 })], claims: [claim('r', 'li', 'noAnswer')] },
+      'is open if the caller has called again since an unanswered attempt',
+      { parts: [callRequest('r', { renewedWallMs: NOW - 4 })], claims: [claim('r', 'li', 'noAnswer')] },
       'open - true',
     ],
     [
-      'is for later if the call was not after the attempt',
-      { parts: [ring('r', { wallMs: NOW - 5 })], claims: [claim('r', 'li', 'noAnswer')] },
+      'is for later if the caller has not called since an unanswered attempt',
+      { parts: [callRequest('r', { wallMs: NOW - 5 })], claims: [claim('r', 'li', 'noAnswer')] },
       'later - true',
     ],
   ],
@@ -250,9 +282,9 @@ cases('Next offers', (given: Given) => merge(given).filter(mayOffer).map(nameOf)
 ]);
 
 cases('dismissing a task together with others', (given: Given) => merge(given).map(mayDismiss), [
-  ['is allowed for missed calls and callbacks', { parts: [ring('r'), ring('s')] }, [true]],
+  ['is allowed for missed calls and callbacks', { parts: [callRequest('r'), callRequest('s')] }, [true]],
   ['spares a message', { parts: both }, [false]],
   ['spares a ticket', { parts: [request('t')] }, [false]],
-  ['spares an emergency', { parts: [ring('r', { isUrgent: true })] }, [false]],
-  ["spares a colleague's task", { parts: [ring('r')], claims: [claim('r', 'li')] }, [false]],
+  ['spares an emergency', { parts: [callRequest('r', { isUrgent: true })] }, [false]],
+  ["spares a colleague's task", { parts: [callRequest('r')], claims: [claim('r', 'li')] }, [false]],
 ]);
