@@ -30,5 +30,9 @@ export const questionHints = defineHints('question', {
     en: 'No answer leads to this question. Change a branch before it, or delete it.',
     zh: '任何答案都不会进入此题。请修改前面题目的跳转，或删除此题。',
   },
+  pressure: {
+    en: 'The lower reading must be below the upper. Ask for both again.',
+    zh: '低压应低于高压，请重新询问这两项。',
+  },
   reachableScore: { en: 'Enter a score that the answers can reach.', zh: '请填写问卷可能达到的分数。' },
 });

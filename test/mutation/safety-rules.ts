@@ -184,13 +184,19 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
     sources: [
       'appliance/business/channels/programmes/call/model/dialogue.ts',
       'appliance/business/channels/programmes/call/model/moves.ts',
+      'appliance/business/channels/programmes/call/model/read-number.ts',
       'appliance/business/channels/programmes/call/model/read-spoken-answer.ts',
+      'appliance/business/channels/programmes/call/model/read-statement.ts',
       'appliance/call-control/dialer/model/announcement.ts',
       'appliance/call-control/dialer/model/next-turn-state.ts',
       'appliance/call-control/speech/own-echoes.ts',
       'cluster/rules/callees/model/read-callee.ts',
     ],
-    otherTests: ['test/unit/appliance/business/channels/programmes/call/model/dialogue.test.ts'],
+    otherTests: [
+      'test/unit/appliance/business/channels/programmes/call/model/dialogue.test.ts',
+      'test/unit/appliance/business/channels/programmes/call/model/natural-replies.test.ts',
+      'test/unit/appliance/business/channels/programmes/call/model/read-spoken-answer.test.ts',
+    ],
   },
   'key-release': {
     sources: [

@@ -6,7 +6,7 @@
  */
 import type { Log } from '#cluster/base/log.js';
 import type { Utterance } from '#cluster/contracts/speech.js';
-import { needsNoUrgencyQuestion } from '#cluster/rules/callees/model/read-callee.js';
+import { needsNoUrgencyQuestion, withoutHarmlessWords } from '#cluster/rules/callees/model/read-callee.js';
 import type { Intent } from '#cluster/rules/triage/model/classify.js';
 import { listBiased, wordsOf, type Words } from '#cluster/rules/speech/model/heard.js';
 import { findSpokenKey } from '#cluster/rules/speech/model/spoken-keys.js';
@@ -115,8 +115,10 @@ export class SpokenTriggers {
     const judged = (call && this.#findJoined(call, utterance, alone)) ?? alone;
     const isCalm = findUrgencyAnswer(utterance.text) === 'no' || needsNoUrgencyQuestion(judged.text);
     if (isCalm && !judged.found.isEmergency) return;
-    this.#onVerdict(state, utterance, judged);
-    this.#askModel(state, utterance, judged);
+    const rest = judged.found.isEmergency ? undefined : withoutHarmlessWords(judged.text);
+    const told = rest === undefined ? judged : { ...judged, found: triggers.triage(rest) };
+    this.#onVerdict(state, utterance, told);
+    this.#askModel(state, utterance, told, rest);
   }
 
   #onUtterance(state: CallState, utterance: Utterance): void {
@@ -162,11 +164,11 @@ export class SpokenTriggers {
     this.#askModel(state, utterance, judged);
   }
 
-  #askModel(state: CallState, utterance: Utterance, judged: Judged): void {
+  #askModel(state: CallState, utterance: Utterance, judged: Judged, read = utterance.text): void {
     const { triggers, log } = this.#options;
     const { text } = utterance;
     triggers
-      .findRaised(text, judged.found)
+      .findRaised(read, judged.found)
       .then((found) => {
         if (found !== undefined) this.#onVerdict(state, utterance, { text, found });
       })

@@ -18,6 +18,7 @@ import { resetStore } from '#test/support/business/business-node.js';
 import { FollowUpScene, PLAN, type Person } from '#test/support/business/follow-up-scene.js';
 import { stallIndexing } from '#test/support/business/stall-indexing.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { PRESSURE_PAIR } from '#test/support/speech/call-questions.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import { setCalendar } from '#test/support/business/set-calendar.js';
 
@@ -197,6 +198,35 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
       await post('answer', { questionId: (await read()).question?.id, value });
     assert.is((await read()).step, 'worrying');
     assert.is((await untilRecord(scene, WANG)).items.at(-1)?.answer, '药吃完了');
+  });
+
+  it('ask for an impossible blood pressure again, by link and with an agent', async (t) => {
+    const scene = await open(t, {
+      questions: PRESSURE_PAIR,
+      channels: ['link'],
+    });
+    await scene.sendAdt('A03', WANG);
+    const submit = scene.browse(await scene.untilToken(WANG));
+    await submit({ birth: WANG.birth });
+    await submit({ value: '92' });
+    assert.match(await submit({ value: '98' }), /neither was saved.*Upper reading/s);
+    await submit({ value: '142' });
+    await submit({ value: '98' });
+    assert.equal(
+      (await untilRecord(scene, WANG)).items.map(({ answer }) => answer),
+      ['142 mmHg', '98 mmHg'],
+    );
+
+    await scene.approve({
+      questions: PRESSURE_PAIR,
+      channels: ['agent'],
+    });
+    await scene.sendAdt('A03', LI);
+    const { read, post } = await takeCall(scene);
+    await post('verify', { digits: LI.birth });
+    await post('answer', { questionId: 'systolic', value: '92' });
+    assert.match((await post('answer', { questionId: 'diastolic', value: '98' })).body, 'Ask for both again');
+    assert.is((await read()).question?.id, 'systolic');
   });
 
   it('take the emergency path by keypad and with an agent', async (t) => {

@@ -5,7 +5,7 @@ import { findCue } from '#ops/tooling/lab/demo-page/programme-cues.js';
 import { FollowUpScene, type Person } from '#test/support/business/follow-up-scene.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { CALL_QUESTIONS } from '#test/support/speech/call-questions.js';
+import { CALL_QUESTIONS, PRESSURE_PAIR } from '#test/support/speech/call-questions.js';
 import { CalledPatient } from '#test/support/speech/called-patient.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import { openTicketPanel } from '#test/support/tickets/ticket-site.js';
@@ -53,6 +53,45 @@ spec("a programme's automated call", (it, before) => {
     );
     assert.not.match(patient.line.published.join(), /wound|伤口|王建国|1965/);
   });
+
+  for (const [title, replies, answers, tickets] of [
+    [
+      'stores both readings of one reply',
+      ['高压一百四十五，低压八十八', '对', '对'],
+      { systolic: '145', diastolic: '88' },
+      [],
+    ],
+    [
+      'raises an emergency for a reading that follows a skip',
+      ['早上没测，刚才量的一百九', '对'],
+      { systolic: '190' },
+      ['followUp urgent'],
+    ],
+    [
+      'asks for both readings again if the lower is the greater',
+      ['92#', '98#', '一百五十二，九十八', '对', '对'],
+      { systolic: '152', diastolic: '98' },
+      [],
+    ],
+    [
+      'leaves a blood pressure that is impossible twice to a nurse',
+      ['92#', '98#', '92#', '98#'],
+      {},
+      ['request normal'],
+    ],
+  ] as const)
+    it(title, async (t) => {
+      const scene = await FollowUpScene.open(t, store);
+      await scene.approve({
+        questions: [...PRESSURE_PAIR, medicine],
+        channels: ['call'],
+        days: [0],
+      });
+      await scene.sendAdt('A03', WANG);
+      const patient = await CalledPatient.pickUp(scene);
+      await patient.reply('1', '1', WANG.birth, ...replies);
+      assert.equal([await patient.readAnswers(), await readTickets()], [answers, tickets]);
+    });
 
   it("asks the demo's visitor what the demo page expects, and can do so twice in a day", async (t) => {
     const panel = await openTicketPanel(t, store);

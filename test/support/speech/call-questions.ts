@@ -34,3 +34,15 @@ export const CALL_QUESTIONS = {
   care: { id: 'care', kind: 'rating', texts: { zh: '您对护士的服务满意吗？' } },
   remark: { id: 'remark', kind: 'comment', texts: { zh: '还有什么想告诉我们的吗？' } },
 } as const satisfies Record<string, Question>;
+
+/** The two questions of a blood pressure. */
+export const PRESSURE_PAIR: readonly Question[] = [
+  {
+    ...CALL_QUESTIONS.pressure,
+    id: 'systolic',
+    unit: 'mmHg',
+    texts: { zh: '高压是多少？', en: 'Upper reading?' },
+    ranges: [{ from: 180, to: 260, score: 3, level: 'emergency' }],
+  },
+  { ...CALL_QUESTIONS.pressure, id: 'diastolic', unit: 'mmHg', texts: { zh: '低压是多少？' }, ranges: [] },
+];

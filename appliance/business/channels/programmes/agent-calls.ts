@@ -6,6 +6,7 @@ import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { ListAgent } from '#cluster/contracts/call-lists.js';
 import type { FollowUpContract, FollowUpTask } from '#cluster/contracts/programmes.js';
 import { HOLDS_INVITATIONS } from '#cluster/dr/held-work.js';
+import { questionHints } from '#cluster/schema/question-hints.js';
 import { findValue } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { AgentResult } from '#cluster/schema/campaign-states.js';
 import { retryIfChanged } from '../../base/retry-if-changed.js';
@@ -210,7 +211,9 @@ export function questionnaireHandlers(
         const isSkipped = question !== undefined && request.value === '' && maySkip(contact.plan, question);
         if (question !== undefined && !isSkipped && findValue(question, request.value) === undefined)
           throw badField('value', 'does not answer the question', followUpHints.possibleAnswer.en);
-        await answer(parts, contact, respondentOf(request), request);
+        const { answers } = await answer(parts, contact, respondentOf(request), request);
+        if (answers.length < contact.answers.length)
+          throw badField('value', 'contradicts the previous answer', questionHints.pressure.en);
         return DONE;
       }),
   };

@@ -5,6 +5,7 @@
  */
 import { nowOf } from '#cluster/base/clock.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
+import { isImpossiblePressure } from '#cluster/rules/questionnaires/model/blood-pressure.js';
 import {
   answerText,
   findValue,
@@ -87,6 +88,7 @@ async function findAnswer(
 /**
  * Stores an answer together with the ticket that it calls for, so that a questionnaire that is abandoned afterwards loses
  * nothing. An answer to any question but the current one has no effect, which makes it safe to repeat.
+ * @returns The contact has one answer fewer if this one has made a blood pressure impossible. Both are then asked again.
  */
 export async function answer(
   parts: FollowUpParts,
@@ -99,6 +101,14 @@ export async function answer(
   if (step.kind !== 'question' || step.question.id !== questionId) return contact;
   const given = await findAnswer(parts, contact, step.question, value);
   if (given === undefined) return contact;
+  const kept = contact.answers.slice(0, -1);
+  const [question, last] = [progressOf(contact.plan, kept).next, contact.answers.at(-1)];
+  if (
+    question &&
+    last &&
+    isImpossiblePressure({ question, value: last.value }, { ...step, value: given.value })
+  )
+    return contacts.save({ ...contact, answers: kept });
   const nowWallMs = nowOf(clock);
   const answers = [...contact.answers, given];
   const [before, after] = [progressOf(contact.plan, contact.answers), progressOf(contact.plan, answers)];

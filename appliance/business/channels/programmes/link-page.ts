@@ -108,6 +108,7 @@ async function visit(
   if (contact === undefined) return messagePage('closed', language);
   const [birth, questionId] = [form.get('birth'), form.get('question')];
   const isRepeated = contact.answers.some((one) => one.questionId === questionId);
+  const answered = contact.answers.length;
   if (birth !== null) contact = await verify(parts, contact, respondent, digitsOf(birth));
   else if (questionId !== null)
     contact = await answer(parts, contact, respondent, { questionId, value: form.get('value') ?? '' });
@@ -122,8 +123,9 @@ async function visit(
   // A patient who goes back to report a symptom must not believe that the hospital has been told.
   const notice = isRepeated ? `<p role="alert">${PAGE_TEXTS[language].repeated}</p>` : '';
   if (step.kind !== 'question') return messagePage(step.kind, language, notice);
-  const invalid =
-    step.question.id === questionId ? `<p role="alert">${PAGE_TEXTS[language].invalid}</p>` : '';
+  const problem =
+    contact.answers.length < answered ? 'pressure' : step.question.id === questionId && 'invalid';
+  const invalid = problem ? `<p role="alert">${PAGE_TEXTS[language][problem]}</p>` : '';
   if (!form.has('decline')) return questionPage(step.question, respondent, notice + invalid);
   await decline(parts, contact);
   return messagePage('declined', language);

@@ -25,7 +25,13 @@ const CHARACTERS_MAX = 500;
 const HUMAN = /[你您]们?是[^,]{0,8}(?:机器人|助[理手]|人工|真人)|我就?是机主(?![的人])/g;
 const KIN =
   '家属|家里?人|亲戚|朋友|护工|保姆|儿子|女儿|闺女|儿媳|女婿|孙[子女]|老伴|爱人|老[公婆]|丈夫|妻子|媳妇|[爸妈哥姐弟妹]|[父母]亲';
-const THIRD_PERSON = '[人他她爸妈]|[父母]亲|老伴|老[公婆]|爱人|爷爷|奶奶|患者';
+const THIRD_PERSON =
+  '[人他她爸妈]|[父母]亲|老伴|老[公婆]|爱人|爷爷|奶奶|患者|老太太?|老爷子|老头[子儿]?|姥[姥爷]|孩子';
+const SOME_TIME_AGO = '(?:已经|早就|[上前去][^,]{1,3}|[^,]{1,4}前)[就都]?';
+const AFTER_A_WHILE =
+  '[等过待]一?[会下]儿?|一会儿?|[晚迟]一?[点些]儿?|回头|改天|稍后|[明后]天|[上中下]午|晚上|[换改另]个?时间|过?[半\\d一两二三四五十几]{1,3}个?(?:小时|钟头|分钟|天)[以之]?后?';
+/** A reason for not talking is an activity or a place. */
+const OCCUPIED = '开[会车]|[骑坐]车|上[班课]|[吃做]饭|买菜|干活|排队|接孩子|地铁|公交|车上|外[面边头]';
 
 /** The first that matches counts, so the graver reading of 他去世了，别再打了 wins. */
 const REMARKS: readonly (readonly [CalleeRemark, RegExp])[] = [
@@ -48,6 +54,7 @@ const REMARKS: readonly (readonly [CalleeRemark, RegExp])[] = [
     pattern(
       '(?<![没有未])[去过离逝]世|病[逝故]|身故|往生|不在(?:人世|世了)',
       `(?:^|,|${THIRD_PERSON})(?:已经|都|早就)?死了`,
+      `(?:${THIRD_PERSON})(?:${SOME_TIME_AGO}){1,2}没[了的]`,
     ),
   ],
   ['mayHaveDied', pattern(`(?:${THIRD_PERSON})(?:已经|都|早就|[上前去][^,]{1,3}){0,2}(?:走了|没了|不在了)`)],
@@ -60,13 +67,13 @@ const REMARKS: readonly (readonly [CalleeRemark, RegExp])[] = [
   [
     'doNotCall',
     pattern(
-      '(?:别|不要|不用|不许|不准)(?:再|老|总)?是?(?:给我们?|跟我)?(?:打(?:电话|来|过来|了|扰|,|$)|联系|骚扰|来电)|退订|拒绝(?:随访|回访|联系)|不(?:接受|需要|参加)(?:随访|回访|调查)',
+      '(?:别|不要|不用|不许|不准)(?:再|老|总)?是?(?:给我们?|跟我)?(?:打(?:(?:这[个种类])?电话|来|过来|了|扰|,|$)|联系|骚扰|来电)|退订|拒绝(?:随访|回访|联系)|不(?:接受|需要|参加)(?:随访|回访|调查)',
     ),
   ],
   [
     'absent',
     pattern(
-      `(?:${THIRD_PERSON})(?:现在|这会儿?|今天)?(?:不在(?![乎意])|出[去门]了|上班去?了|在?睡[觉着了]|[不没][能法方]便?接|接不了)`,
+      `(?:${THIRD_PERSON})(?:现在|这会儿?|今天|刚)?(?:不在(?![乎意])家?|出[去门]了|上班去?了|在?睡[觉着了]|[不没][能法方]便?接|接不了)`,
     ),
   ],
   [
@@ -82,7 +89,9 @@ const REMARKS: readonly (readonly [CalleeRemark, RegExp])[] = [
   [
     'later',
     pattern(
-      '不太?方便|没有?(?:空|时间)|忙着|[在很正]忙|(?:在|正在?)(?:开[会车]|上班|吃饭|做饭)|(?:[等过待]一?[会下]儿?|一会儿?|晚一?[点些]儿?|回头|改天|稍后|明天|[上下]午|晚上)再?(?:[打说聊]|联系)',
+      '不太?方便|没有?(?:空|时间)|忙着|[在很正]忙|走不开',
+      `(?:在|正在?)(?:${OCCUPIED})|我(?:${OCCUPIED})[^,]?呢`,
+      `(?:${AFTER_A_WHILE})[你您]?(?:再(?:给我)?)?(?:[打说聊](?![针完了过的])|联系)`,
     ),
   ],
 ];
@@ -121,6 +130,32 @@ export function readCallee(text: string): CalleeRemark | undefined {
   const words = spokenWords(text).replaceAll(HUMAN, ',');
   const remark = REMARKS.find(([, wording]) => wording.test(words))?.[0];
   return remark ?? (MACHINE_SENTENCES.some((one) => containsRoughly(words, one)) ? 'machine' : undefined);
+}
+
+/** The answer to a question about a symptom. Other denials, such as 没有反应, are signs themselves. */
+const NO_SYMPTOM =
+  /(?<=^|,)[我也都还]*(?:头?(?:没有?|不)怎?么?(?:头?[晕痛疼]|发[烧热]|胸[闷痛]|心慌|咳嗽?|恶心|气短|肿|不舒服)[也都]?)+[了啊呀的]?(?=,|$)/g;
+/** The callee wants to get on with the call, or says when the patient is back. */
+const ABOUT_THE_CALL = /(?:赶紧|快点?儿?)[说问讲]吧?(?=,|$|我)|(?<=^|,)[^,不没]{2,4}才?回来(?=,|$)/g;
+const wordingsOf = (...wanted: readonly CalleeRemark[]): readonly RegExp[] =>
+  REMARKS.flatMap(([remark, wording]) => (wanted.includes(remark) ? new RegExp(wording, 'g') : []));
+const IMPERSONAL = [NO_SYMPTOM, ABOUT_THE_CALL, ...wordingsOf('later', 'doNotCall', 'wrongNumber')];
+const PERSONAL = wordingsOf('absent', 'relative');
+const NOTHING_MORE = /^(?:[,我你您的了啊呀呢吧嗯哦喂说]|现在|电话|不好意思|你好)*$/;
+
+const without = (words: string, wordings: readonly RegExp[]): string =>
+  wordings.reduce((left, wording) => left.replaceAll(wording, ','), words);
+
+/**
+ * Removes the words that tell of no illness, such as 过半个小时再打. Triage knows only callers, for whom a relative and
+ * "half an hour" are reasons to worry. Returns undefined if the reply has no such words.
+ */
+export function withoutHarmlessWords(text: string): string | undefined {
+  const words = spokenWords(text);
+  const personal = without(words, IMPERSONAL);
+  // In 我爸睡着了，怎么也不动, the first clause names the patient of the second.
+  const rest = NOTHING_MORE.test(without(personal, PERSONAL)) ? '' : personal;
+  return rest === words || text.length > CHARACTERS_MAX ? undefined : rest;
 }
 
 /**

@@ -12,7 +12,7 @@ import { isClinical, maySkip } from '../model/plan.js';
 import type { FollowUpParts } from '../parts.js';
 import type { Dialogue, World } from './model/dialogue-types.js';
 import { advance } from './model/dialogue.js';
-import { proceed } from './model/moves.js';
+import { askPressureAgain, proceed } from './model/moves.js';
 
 type Method = FollowUpCallContract['continueFollowUpCall'];
 
@@ -55,7 +55,8 @@ export async function continueCall(
     // Without this, an answer that the store does not take would be offered for ever.
     if (move.kind === 'answer' && contact === before)
       throw new Error('the questionnaire has refused an answer');
-    move = proceed(move.dialogue, worldOf(contact));
+    const isWithdrawn = contact.answers.length < before.answers.length;
+    move = (isWithdrawn ? askPressureAgain : proceed)(move.dialogue, worldOf(contact));
   }
   const { dialogue, turn, ending } = move;
   if (ending !== undefined) await finishCall(parts, contact, ending.outcome, ending.note);

@@ -100,6 +100,18 @@ spec("a programme's call", (it) => {
     );
   });
 
+  for (const [words, isAsked] of [
+    ['过半个小时再打吧', false],
+    ['我爸已经没了，别打了', false],
+    ['他动不了了，等会再打', true],
+  ] as const)
+    it(`asks ${isAsked ? 'the' : 'no'} question about urgency after ${words}`, async () => {
+      const call = await Call.answer(asking('问题'));
+      await call.callee.say(words);
+      await call.callee.listen();
+      assert.is(call.callee.node.played.includes('ivrIsUrgent'), isAsked);
+    });
+
   it('gives the script the words that are recognised after a hang-up', async () => {
     const { callee, requests } = await Call.answer(asking('问题'));
     const { call: state } = callee;

@@ -68,10 +68,10 @@ function QuestionForm(
       callApi('POST /api/follow-up/calls/:id/answer', {
         params: { id: task.id },
         body: { questionId: question.id, value },
-      }).then(reload),
+      }).finally(reload),
     );
   return (
-    <Form layout="vertical" requiredMark={false} onFinish={save}>
+    <Form key={question.id} layout="vertical" requiredMark={false} onFinish={save}>
       <p className="hint">{task.planName}</p>
       {kind === 'comment' && <TextAreaField name="value" label={label} maxLength={TEXT_LENGTH_MAX} />}
       {kind === 'number' && (
@@ -108,7 +108,7 @@ function CurrentStep({ task, reload }: TaskProps): ReactNode {
   if (step === 'identify') return <IdentityForm task={task} reload={reload} />;
   if (step === 'emergency') return <EmergencyNotice />;
   if (step !== 'question') return <Notice type={TONES[step]} title={t(`followUpStep.${step}`)} />;
-  return question && <QuestionForm key={question.id} task={task} question={question} reload={reload} />;
+  return question && <QuestionForm task={task} question={question} reload={reload} />;
 }
 
 export default function Questionnaire({ reload }: Pick<TaskProps, 'reload'>): ReactNode {

@@ -20,6 +20,10 @@ export interface Dialogue {
   readonly unconfirmed?: Unconfirmed | undefined;
   /** The parts of a date or a comment so far. */
   readonly dictated?: string | undefined;
+  /** The reply whose number is being read back. It may also give the next answer, or a remark about the call. */
+  readonly heard?: string | undefined;
+  /** The callee has given an impossible blood pressure once. */
+  readonly isCorrecting?: true;
   /** Replies in a row that led nowhere. */
   readonly misses: number;
   /** The turns since the last stage or question began. */

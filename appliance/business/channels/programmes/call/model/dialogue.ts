@@ -18,6 +18,7 @@ import { findSpokenDigits, findSpokenKey } from '#cluster/rules/speech/model/spo
 import { reportsNothing } from '../../model/free-text.js';
 import type { Dialogue, Move, Unconfirmed, World } from './dialogue-types.js';
 import { ask, askAgain, confirm, enter, finish, handOver, miss, OVER, proceed } from './moves.js';
+import { findSpokenNumber } from './read-number.js';
 import { readKeyedAnswer, readSpokenAnswer } from './read-spoken-answer.js';
 import { introduction, KEYS, LONG_WAIT_MS, NOTES } from './wording.js';
 
@@ -37,6 +38,11 @@ const IS_PATIENT = /^[^不没他她]{0,4}(?:我就?是|是我|本人)[的啊,]*$
 const ASKS_WHO = /[你您]们?是?(?:谁|哪)|哪位|什么事|干[什嘛吗]|[诈骗]|真的假的/;
 /** At a question, 不方便 and 没时间 may be answers. */
 const POSTPONES = /[打说聊忙]|联系|开[会车]/;
+
+const NOT_MEASURED =
+  /跳过|下一题|[没不]有?(?:法|来得及|顾上)?[量测称秤]|没记[住下]|没有(?:血压计|血糖仪|体温[计表])/;
+/** After these remarks a number is not the patient's answer. */
+const DISOWNS = new Set(['machine', 'died', 'mayHaveDied', 'wrongNumber']);
 
 const isShort = (text: string): boolean => (text.match(/\p{L}/gu)?.length ?? 0) <= SHORT_CHARACTERS_MAX;
 
@@ -151,15 +157,20 @@ function onAnswer(dialogue: Dialogue, open: Open, input: CalleeInput, world: Wor
     kind === 'keys'
       ? readKeyedAnswer(question, text)
       : readSpokenAnswer(question, { ...input, text }, world.readings);
+  const isNumeric = kind === 'words' && kindOf(question) === 'number';
+  // Whatever else the reply says waits until its number has been read back.
+  if (isNumeric && heard !== undefined && !DISOWNS.has(readCallee(text) ?? ''))
+    return confirm({ ...dialogue, heard: text }, { kind: 'answer', value: heard.value }, world);
   // Unless the words are a label, what they say about the call goes first: 不是，打错了 is no answer.
   const move =
     kind === 'words' && heard?.certainty !== 'sure' ? findRemarkMove(dialogue, input, world) : undefined;
   if (move !== undefined) return move;
   if (heard === undefined) {
-    const isSkipped =
-      kind === 'keys'
-        ? text === ''
-        : /跳过|下一题|没有?[量测]/.test(text) || readRepair(cleanText(text), undefined) === 'unsure';
+    const repaired = readRepair(cleanText(text), undefined);
+    // A reply with a number is never a skip, even if the number has been misheard as an impossible one.
+    const hasNumber = isNumeric && findSpokenNumber(question, text) !== undefined;
+    const isUnknown = repaired === 'unsure' || (repaired !== 'wait' && NOT_MEASURED.test(text));
+    const isSkipped = kind === 'keys' ? text === '' : isUnknown && !hasNumber;
     return isSkipped && maySkip ? store(dialogue, open, '') : repair(dialogue, input, world);
   }
   const { level } = effectOf(question, heard.value);
@@ -180,18 +191,32 @@ function readConfirmation(
   const key = readYesOrNo(text, unconfirmed.kind === 'wish');
   const [first = ''] = cleanText(text).split(',');
   if (unconfirmed.kind === 'answer') {
-    // At the read-back of 不满意, the same words agree.
+    // At the read-back of 不满意 or of a number, the same words agree.
     const heard = step.kind === 'question' ? readSpokenAnswer(step.question, { text }, readings) : undefined;
     const isLabel =
       step.kind === 'question' && kindOf(step.question) !== 'yesNo' && heard?.certainty === 'sure';
+    const isNumber = step.kind === 'question' && kindOf(step.question) === 'number';
+    if (isNumber)
+      return key ?? readYesOrNo(first, false) ?? (heard?.value === unconfirmed.value ? YES_KEY : undefined);
     return isLabel ? (heard.value === unconfirmed.value ? YES_KEY : NO_KEY) : key;
   }
   if (readCallee(text) !== unconfirmed.wish || /^不[是对]$/.test(first)) return key;
   return unconfirmed.wish !== 'died' || readYesOrNo(first, false) === YES_KEY ? YES_KEY : undefined;
 }
 
+/** Returns the number in 不对，是一百四十五. A bare 一 or 二 is a key, and 对，平时才一百四 corrects nothing. */
+function findCorrection({ kind, text = '' }: CalleeInput, { step }: World): string | undefined {
+  if (kind !== 'words' || step.kind !== 'question' || kindOf(step.question) !== 'number') return undefined;
+  const [first = ''] = cleanText(text).split(',');
+  const isAnswered = readYesOrNo(first, false) === YES_KEY || findSpokenKey(text) === NO_KEY;
+  return isAnswered ? undefined : findSpokenNumber(step.question, text)?.value;
+}
+
 function onReadBack(dialogue: Dialogue, unconfirmed: Unconfirmed, input: CalleeInput, world: World): Move {
   const { kind, text = '', isEarly = false } = input;
+  const corrected = unconfirmed.kind === 'answer' ? findCorrection(input, world) : undefined;
+  if (unconfirmed.kind === 'answer' && corrected !== undefined && corrected !== unconfirmed.value)
+    return confirm(dialogue, { kind: 'answer', value: corrected }, world);
   const key = kind === 'keys' ? text : isEarly ? undefined : readConfirmation(unconfirmed, text, world);
   if (key === NO_KEY) {
     // What was misheard once would be misheard again, so the question comes back with the keys.
@@ -222,7 +247,7 @@ function onLeft(dialogue: Dialogue, { kind, text = '' }: CalleeInput, world: Wor
   if (doubt !== undefined) return doubt;
   if (kind === 'emergency')
     return step.kind === 'emergency' ? SILENT : finish('doubt', `${NOTES.emergency} ${comment}`.trim());
-  const remark = readCallee(text);
+  const remark = readCallee(text) ?? readCallee(dialogue.heard ?? '');
   if (isComment && comment !== '' && !(isClaim(remark) && isShort(comment)))
     return store(OVER, open, comment);
   if (isClaim(remark) || remark === 'mayHaveDied')

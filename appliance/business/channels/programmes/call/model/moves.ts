@@ -1,8 +1,10 @@
 /** The moves that every stage of a programme's call shares: to ask, to miss, to read back and to end. Pure. */
 import { prompt, say, type CalleeInput, type CallQuestion } from '#cluster/rules/callees/model/call-turn.js';
+import { readCallee } from '#cluster/rules/callees/model/read-callee.js';
 import { answerText, effectOf, kindOf } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { SpeechSegment } from '#cluster/rules/speech/model/speech-segment.js';
 import type { Dialogue, Move, Outcome, Unconfirmed, World } from './dialogue-types.js';
+import { findSpokenNumber } from './read-number.js';
 import { closing, NOTES, questionOf, readBack } from './wording.js';
 
 /** As in the assistant: not every phone can send keys, so the third miss in a row leads to a person. */
@@ -94,11 +96,31 @@ export function enter(
   );
 }
 
+/** The number of a reply such as 一百五，别再打了 has been stored, and now its remark counts. */
+function findDeferredEnding({ heard = '' }: Dialogue, { step }: World): Move | undefined {
+  const remark = readCallee(heard);
+  if (step.kind === 'emergency') return undefined;
+  if (remark === 'doNotCall' || remark === 'person') return finish('doubt', NOTES[remark]);
+  if (step.kind !== 'question') return undefined;
+  return remark === 'relative' || remark === 'absent' ? finish('relative') : undefined;
+}
+
+/** The store has withdrawn both readings of an impossible blood pressure. The second time, a nurse asks for them. */
+export function askPressureAgain(dialogue: Dialogue, world: World): Move {
+  if (world.step.kind !== 'question') return proceed(dialogue, world);
+  if (dialogue.isCorrecting) return finish('doubt', NOTES.pressure);
+  const questionId = world.step.question.id;
+  const again: Dialogue = { stage: 'question', questionId, misses: 0, turns: 0, isCorrecting: true };
+  return ask(again, world, [say('低压应该比高压低。我们重新记录一次。')]);
+}
+
 /** Continues with what the store allows, after the callee has passed a stage or a write has been made. */
 export function proceed(dialogue: Dialogue, world: World): Move {
   const { step, canListen, isLineNeeded } = world;
   if (dialogue.stage === 'over')
     return { kind: 'say', dialogue, turn: { speech: [prompt('dialerGoodbye')] } };
+  const deferred = findDeferredEnding(dialogue, world);
+  if (deferred !== undefined) return deferred;
   switch (step.kind) {
     case 'closed':
       return { kind: 'say', dialogue: OVER, turn: { speech: [prompt('dialerGoodbye')] } };
@@ -118,11 +140,23 @@ export function proceed(dialogue: Dialogue, world: World): Move {
     }
     case 'question': {
       const questionId = step.question.id;
-      const next: Dialogue = { stage: 'question', questionId, misses: 0, turns: 0 };
+      const next: Dialogue = {
+        stage: 'question',
+        questionId,
+        misses: 0,
+        turns: 0,
+        ...(dialogue.isCorrecting && { isCorrecting: true }),
+      };
       if (kindOf(step.question) === 'comment' && !canListen)
         return { kind: 'answer', dialogue: { ...next, stage: dialogue.stage }, questionId, value: '' };
       if (isLineNeeded)
         return finish('later', undefined, [say('抱歉，医院现在来电较多。'), ...closing('noAnswer')]);
+      // 高压一百四十五，低压八十八 has answered this question too.
+      const { value, isNamed = false } = findSpokenNumber(step.question, dialogue.heard ?? '') ?? {};
+      if (isNamed && value !== undefined) {
+        const unconfirmed = { kind: 'answer', value } as const;
+        return askAgain({ ...next, unconfirmed }, world, NOTED, say(step.question.texts.zh));
+      }
       const hint = dialogue.stage === 'question' ? [] : [say('需要工作人员联系您，请按零。')];
       return ask(next, world, [NOTED, ...hint]);
     }

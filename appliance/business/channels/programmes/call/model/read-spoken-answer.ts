@@ -1,9 +1,8 @@
 /** Reads a callee's words or keys as the answer to a question of a questionnaire. Pure. */
-import { withArabicDigits } from '#cluster/base/birth-date.js';
 import { matchBySound } from '#cluster/rules/assistant/model/match-by-sound.js';
 import { findByLabel, findPosition } from '#cluster/rules/assistant/model/read-choice.js';
 import { cleanText } from '#cluster/rules/assistant/model/respell.js';
-import { NO_KEY, readYesOrNo, YES_KEY } from '#cluster/rules/callees/model/read-callee.js';
+import { readYesOrNo, YES_KEY } from '#cluster/rules/callees/model/read-callee.js';
 import {
   choicesOf,
   findValue,
@@ -14,6 +13,8 @@ import type { Words } from '#cluster/rules/speech/model/heard.js';
 import { findSpokenKey, isOneSyllable } from '#cluster/rules/speech/model/spoken-keys.js';
 import type { Readings } from '#cluster/rules/triage/model/read-tokens.js';
 import type { Question } from '#cluster/schema/questionnaire.js';
+import { findSpokenNumber } from './read-number.js';
+import { NEGATION, readStatement } from './read-statement.js';
 
 export interface HeardAnswer {
   readonly value: string;
@@ -27,16 +28,17 @@ const RATINGS = [
   /^(?:(?:很|非常|特别|十分|太)不(?:满意|好)|(?:很|非常|特别|太)差劲?)$/,
   /^(?:不太?(?:满意|好|行)|不怎么样|差)$/,
   /^(?:一般般?|还[行好]|还可以|凑合|马马虎虎)$/,
-  /^(?:(?:比较|挺|还|蛮|基本|还算|都){0,2}(?:满意|不错)|[挺蛮]好)$/,
-  /^都?(?:非常|很|特别|十分|太|相当)(?:满意|好|棒)$/,
+  /^(?:(?:比较|挺|还|蛮|基本|还算|都){0,2}(?:满意|不错)|都?[挺蛮]好)$/,
+  /^都?(?:非常|很|特别|十分|太|相当)(?:满意|好|棒)$|^我?[给打]?个?满分$/,
 ];
-const NEGATION = /[不没无未别]/;
 const UNDECIDED = /不(?:太|大)?(?:知道|清楚|记得|确定)|记不[清得]|说不[好准清]|[吗?]/;
 
 const essenceOf = (text: string): string =>
   cleanText(text)
     .replaceAll(/[\p{P}\s]/gu, '')
-    .replaceAll(FILLERS, '');
+    .replaceAll(FILLERS, '')
+    .replaceAll('有一点', '有点')
+    .replaceAll('疼', '痛');
 
 /** Returns the choices in the order of their keys, from 1. As at every question of the call, 1 is yes. */
 export function keyedChoices(question: Question): readonly Choice[] {
@@ -52,38 +54,8 @@ export function listExpected(question: Question): readonly string[] {
     .filter((words) => readYesOrNo(words, false) !== YES_KEY);
 }
 
-/** Returns the only number in a text, such as 135 for 一百三十五 and 37.5 for 三十七度五. */
-function findNumber(text: string): string | undefined {
-  const plain = withArabicDigits(text.replaceAll(/一(?=点[\d零一二三四五六七八九])/g, '1'))
-    .replaceAll(/(\d)百(\d{0,2})/g, (_all, hundreds: string, rest: string) => hundreds + rest.padEnd(2, '0'))
-    .replaceAll(
-      /(\d)千(\d{0,3})/g,
-      (_all, thousands: string, rest: string) => thousands + rest.padEnd(3, '0'),
-    )
-    .replaceAll(/(?<=\d)[点度](?=\d)/g, '.');
-  const numbers = new Set(plain.match(/\d+(?:\.\d+)?/g));
-  // 一百多 and 不到一百三 name no value.
-  return numbers.size === 1 && !/\d[多几]|[不没]/.test(plain) ? [...numbers][0] : undefined;
-}
-
-/** @returns The index of a choice that the words name in another way than by its label. */
-function findLoosely(
-  question: Question,
-  text: string,
-  labels: readonly string[],
-  readings: Readings,
-): number {
-  const [kind, essence] = [kindOf(question), essenceOf(text)];
-  const key = findSpokenKey(text.replace(/分/, ''));
-  if (key !== undefined) return Number(key) - 1;
-  if (UNDECIDED.test(cleanText(text))) return -1;
-  if (kind === 'yesNo') {
-    if (readYesOrNo(text, false) === NO_KEY || /^(?:应该|可能|基本|从来?)?[没不](?!问题|错)/.test(essence))
-      return 1;
-    return readYesOrNo(text, false) === YES_KEY || /^[有会对是][^不没]{0,8}$/.test(essence) ? 0 : -1;
-  }
-  const rating = kind === 'rating' ? RATINGS.findIndex((words) => words.test(essence)) : -1;
-  if (rating >= 0) return rating;
+/** @returns The index of the option that the words name, with or without its whole label. */
+function findOption(text: string, labels: readonly string[], readings: Readings): number {
   const corrected = essenceOf(matchBySound(text, labels, readings) ?? text);
   const [longest] = labels
     .map(essenceOf)
@@ -104,14 +76,55 @@ function findLoosely(
     code: undefined,
     codeOf: () => undefined,
   };
-  return (
-    findPosition(corrected, labels.length) ?? findByLabel(selection, labels, '2000-01-01', readings) ?? -1
+  const position = findPosition(corrected, labels.length);
+  const labelled = position ?? findByLabel(selection, labels, '2000-01-01', readings);
+  if (labelled !== undefined) return labelled;
+  // 我还是去门诊吧 has a word that only 到院门诊 has.
+  const sharing = labels.filter(
+    (label) =>
+      !NEGATION.test(label.charAt(0)) &&
+      Array.from(essenceOf(label).matchAll(/(?=(\p{Script=Han}{2}))/gu)).some(
+        ([, word = '']) => !/^有|现在|一点/.test(word) && corrected.includes(word),
+      ),
   );
+  return sharing.length === 1 ? labels.findIndex((label) => sharing.includes(label)) : -1;
+}
+
+function findRating(question: Question, text: string, clauses: readonly string[]): number {
+  const points = findSpokenNumber({ ...question, kind: 'number', min: 1, max: RATINGS.length }, text)?.value;
+  // In 就一个护士, a number is no score.
+  if (points !== undefined && /[\d一二两三四五](?:分(?!钟)|颗?星)/.test(text)) return Number(points) - 1;
+  const named = clauses.map((clause) => RATINGS.findIndex((words) => words.test(essenceOf(clause))));
+  return named.find((at) => at >= 0) ?? -1;
+}
+
+/** @returns The index of a choice that the words name in another way than by its label. */
+function findLoosely(
+  question: Question,
+  text: string,
+  labels: readonly string[],
+  readings: Readings,
+): number {
+  const key = findSpokenKey(text.replace(/分/, ''));
+  if (key !== undefined) return Number(key) - 1;
+  if (UNDECIDED.test(cleanText(text))) return -1;
+  const clauses = cleanText(text).split(',').filter(Boolean);
+  const rating = kindOf(question) === 'rating' ? findRating(question, text, clauses) : -1;
+  if (rating >= 0) return rating;
+  const denials = labels.flatMap((label, at) => (/^[不没无否]/.test(label) ? at : []));
+  const [denial = -1] = denials.length === 1 ? denials : [];
+  const isYes = denial < 0 ? undefined : readStatement(question.texts.zh, clauses);
+  if (labels.length === 2 && isYes !== undefined) return isYes ? 1 - denial : denial;
+  if (kindOf(question) === 'yesNo') return -1;
+  // The last option that is named outweighs a denial: 没啥大事，就是老头晕.
+  const named = [text, ...clauses.toReversed()].map((words) => findOption(words, labels, readings));
+  const option = named.find((at) => at >= 0 && at !== denial);
+  return option ?? (isYes === false || (clauses.length === 1 && named[0] === denial) ? denial : -1);
 }
 
 function readWords(question: Question, text: string, readings: Readings): HeardAnswer | undefined {
   if (kindOf(question) === 'number') {
-    const value = findValue(question, findNumber(text) ?? '');
+    const value = findSpokenNumber(question, text)?.value;
     return value === undefined ? undefined : { value, certainty: 'doubtful' };
   }
   const choices = keyedChoices(question);

@@ -33,13 +33,15 @@ const CLOSINGS: Readonly<Record<Outcome | 'done' | 'worrying', string>> = {
 };
 
 /** For the nurse who gets the ticket. */
-export const NOTES: Readonly<Record<Wish | 'person' | 'emergency', string>> = {
+export const NOTES: Readonly<Record<Wish | 'person' | 'emergency' | 'pressure', string>> = {
   died: '接听人似乎说患者已去世，未经确认。The callee seems to say that the patient has died. Not confirmed.',
   wrongNumber:
     '接听人似乎说打错了，未经确认。The callee seems to say that the number is wrong. Not confirmed.',
   doNotCall: '接听人似乎要求不再来电，未经确认。The callee seems to ask for no more calls. Not confirmed.',
   declined: '接听人似乎不愿参加，未经确认。The callee seems to decline. Not confirmed.',
   person: '接听人要求人工联系。The callee asks for a person.',
+  pressure:
+    '两次报出的低压都不低于高压，未予记录。The lower reading was twice not below the upper, and is not recorded.',
   emergency: '通话已转至急症坐席，问卷未完成。The call went to the emergency seats before the last question.',
 };
 

@@ -1,5 +1,11 @@
-import { needsNoUrgencyQuestion, readCallee, readYesOrNo } from '#cluster/rules/callees/model/read-callee.js';
+import {
+  needsNoUrgencyQuestion,
+  readCallee,
+  readYesOrNo,
+  withoutHarmlessWords,
+} from '#cluster/rules/callees/model/read-callee.js';
 import { cases } from '#test/support/cases.js';
+import { EXAMPLE_RULES } from '#test/support/speech/example-rules.js';
 
 const rows = (expected: string | undefined, ...texts: readonly string[]) =>
   texts.map((text) => [`${text} is ${expected ?? 'no remark'}`, text, expected] as const);
@@ -72,9 +78,20 @@ cases<readonly [string, boolean]>('a yes or a no', ([text, isWrite]) => readYesO
   ['a question is no yes', ['对吗？', false], undefined],
 ]);
 
+cases<string>(
+  'triage of a reply without its harmless words',
+  (text) => EXAMPLE_RULES.triage(withoutHarmlessWords(text) ?? text).verdict,
+  [
+    ...rows('routine', '过半个小时再打吧', '赶紧说吧我忙着呢', '我爸刚出去了', '没有头晕，也不头痛'),
+    ...rows('routine', '孩子刚睡着，等会再打', '他现在不在家，晚上才回来'),
+    ...rows('unsure', '他动不了了，等会再打', '我爸睡着了怎么也不动', '快来人啊', '我现在说不了话'),
+  ],
+);
+
 cases<string>('the question about urgency is left out', needsNoUrgencyQuestion, [
   ['for a mailbox', '如有紧急情况请留言', true],
   ['for a death that is reported', '他已经去世了', true],
+  ['for a death in everyday words', '我爸已经没了，别打了', true],
   ['not for one that has just happened', '他刚刚去世了', false],
   ['not for one that is in doubt', '他好像去世了', false],
   ['not for blunt words', '人已经死了', false],

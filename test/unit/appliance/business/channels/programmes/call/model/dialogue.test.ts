@@ -107,7 +107,34 @@ cases<Given>('the opening of a call', summaryOf, [
   ['passes on a request for a person', { replies: '转人工' }, 'doubt'],
 ]);
 
+cases<Given>('a callee who cannot talk', summaryOf, [
+  ['names a time', { replies: '过半个小时再打吧' }, 'later'],
+  ['names a place', { replies: '我在地铁上呢' }, 'later'],
+]);
+
+cases<Given>('a reply with a number', summaryOf, [
+  ['is read back after a skip', { from: 'pressure', replies: '早上没测，刚才量的一百九' }, '@pressure ?190'],
+  ['is read back before a postponement', { from: 'pressure', replies: '一百九，我在开车' }, '@pressure ?190'],
+  [
+    'is no skip if the number is impossible',
+    { from: 'pressure', replies: '早上没测，刚才三百九' },
+    '@pressure',
+  ],
+  ['is corrected in words', { from: 'pressure', replies: '一百五 不对，是一百一 对' }, 'pressure=110 @care'],
+  ['is confirmed by its repetition', { from: 'pressure', replies: '一百五 一百五' }, 'pressure=150 @care'],
+  [
+    'is confirmed with a remark',
+    { from: 'pressure', replies: '一百五 对，平时才一百二' },
+    'pressure=150 @care',
+  ],
+  ['keeps an opt-out', { from: 'pressure', replies: '一百五，别再打了 对' }, 'pressure=150 doubt'],
+  ['keeps it after a hang-up', { from: 'pressure', replies: '一百五，别再打了 hungUp' }, 'doubt'],
+  ['is no answer after a death', { from: 'pressure', replies: '他去世了，走前一百九' }, '@pressure ?died'],
+]);
+
 cases<Given>('what ends all contact', summaryOf, [
+  ['is a death before an opt-out', { replies: '我爸已经没了，别打了' }, '@convenient ?died'],
+  ['is a death in everyday words', { replies: '老太太上个礼拜没的' }, '@convenient ?died'],
   ['is read back', { replies: '(他已经去世了)' }, '@convenient ?died'],
   ['counts after a yes', { replies: '他去世了 是的' }, 'died'],
   ['counts after a yes that repeats it', { replies: '他去世了 对，去世了' }, 'died'],
