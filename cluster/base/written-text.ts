@@ -3,23 +3,17 @@
  * and search uses these functions, so that a value that one of them stores is found by the others. Pure.
  */
 import { Converter } from 'opencc-js/t2cn';
+import { lowerText, plainText } from './plain-text.js';
 import { normaliseNumber, type NumberPlan } from './telephone-number.js';
+import { splitPhones } from './written-phones.js';
+
+export { plainText, splitPhones };
 
 let toSimplified: ((text: string) => string) | undefined;
 
-/** Replaces full-width characters and typographic dashes, and removes invisible characters and surplus spaces. */
-export function plainText(written: string): string {
-  return written
-    .normalize('NFKC')
-    .replaceAll(/\p{Cf}/gu, '')
-    .replaceAll(/[\p{Pd}−]/gu, '-')
-    .replaceAll(/[^\S\n]+/g, ' ')
-    .trim();
-}
-
 /** Returns plain text in lower case and simplified characters. Apply it to a search term and to the searched text. */
 export function foldText(written: string): string {
-  const text = plainText(written).toLowerCase();
+  const text = lowerText(written);
   if (!/\p{Script=Han}/u.test(text)) return text;
   // The package's types do not resolve under NodeNext.
   toSimplified ??= (Converter as (locales: object) => (text: string) => string)({ from: 't', to: 'cn' });
@@ -36,59 +30,8 @@ export function foldKeyword(written: string): string {
   return foldWords(written).join('');
 }
 
-const PHONE_FIELD_LENGTH_MAX = 500;
 /** A date with its time and zone is far shorter, and its pattern takes quadratic time. */
 const DATE_LENGTH_MAX = 100;
-const PHONE = /^\+?\d{7,17}$/;
-/** A Chinese mobile number, or a landline with its area code. Digits after it belong to something else. */
-const COMPLETE_PHONE = /^((\+|00)?86)?(0?1[3-9]\d{9}|0(10|2\d)\d{8}|0[3-9]\d{9,10})$/;
-const AREA_CODE = /^(?:(?:\+|00)860?|0)(10|2\d|[3-9]\d\d)\d{7,8}$/;
-const LOCAL_PHONE = /^[2-9]\d{6,7}$/;
-/** An extension, or a date in a remark. */
-const PHONE_REMARK =
-  /(?<=\d[ ,;(]*)(?:转|分机号?|ext[.=]?|x|#)[ :]*\d{1,6}(?!\d)|\b(?:19|20)\d\d[-./]\d\d?[-./]\d\d?\b/g;
-
-/** Joins groups of digits until they form a number. */
-function joinDigitGroups(run: string): string[] {
-  const numbers: string[] = [];
-  let number = '';
-  for (const group of run.match(/^\+|\d+/g) ?? []) {
-    const isComplete = COMPLETE_PHONE.test(number) && !COMPLETE_PHONE.test(number + group);
-    if (isComplete || (LOCAL_PHONE.test(number) && PHONE.test(group))) {
-      numbers.push(number);
-      number = '';
-    }
-    number += group;
-  }
-  // A few digits after a landline are its extension.
-  const isExtension = /-\d{1,5}\D*$/.test(run) && !PHONE.test(number) && AREA_CODE.test(numbers.at(-1) ?? '');
-  return isExtension ? numbers : [...numbers, number];
-}
-
-/**
- * Finds the phone numbers in a field such as `(+86)139 1111 0100/010-65123456转12(女儿)`.
- * @returns The numbers as digits with an optional `+`, and whether the field or some of its digits were unusable.
- */
-export function splitPhones(written: string): { readonly numbers: string[]; readonly hasUnusable: boolean } {
-  const text = foldText(written.slice(0, PHONE_FIELD_LENGTH_MAX))
-    // A spreadsheet's 1.3911110E+10 has lost digits, and so has the masked 1391111****.
-    .replaceAll(/\d\.\d+e\+?\d+|\d*(?:\*+|x{2,})\d*/g, ',0,')
-    .replaceAll(PHONE_REMARK, ',')
-    .replaceAll(/(?<![\d -])(0\d{2,3})\//g, '$1-');
-  const candidates = (text.match(/(?:\+[ (]*)?\d[\d ().-]*/g) ?? []).flatMap(joinDigitGroups);
-  let areaCode: string | undefined;
-  const numbers = candidates
-    .filter((number) => PHONE.test(number))
-    .map((number) => {
-      // In 0311-85123456/85123457 the area code applies to both.
-      areaCode = AREA_CODE.exec(number)?.[1] ?? areaCode;
-      return areaCode !== undefined && LOCAL_PHONE.test(number) ? `0${areaCode}${number}` : number;
-    });
-  return {
-    numbers: [...new Set(numbers)],
-    hasUnusable: text !== '' && numbers.length < Math.max(1, candidates.length),
-  };
-}
 
 /** Returns the E.164 form of each subscriber's number in a field. Short codes such as 120 are never accepted. */
 export function findPhones(written: string, plan: NumberPlan): string[] {

@@ -1,7 +1,7 @@
 /** Reads dates, times and periods as hospital systems write them. What can be read in two ways is not read. Pure. */
 import { dateTimeText, isDay, wallMsOf, zoneOffsetMs } from './calendar.js';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from './durations.js';
-import { plainText } from './written-text.js';
+import { plainText } from './plain-text.js';
 
 export interface WrittenTime {
   /** `YYYY-MM-DD` in the hospital's time zone. */
@@ -49,6 +49,29 @@ function findPeriod(text: string): readonly [startMs: number, endMs: number] | u
   const start = !hasFirstHalf && hasLastHalf && startMs + NOON_MS < endMs ? startMs + NOON_MS : startMs;
   const end = hasFirstHalf && !hasLastHalf && endMs < Math.min(start, NOON_MS) ? endMs + NOON_MS : endMs;
   return start < end ? [start, end] : undefined;
+}
+
+const WRITTEN_CLOCK = String.raw`(?:${HALF_OF_DAY.source})? ?\d\d?(?:[:点时](?:\d\d分?|半)?)?(?: ?[ap]\.?m\.?)?`;
+const WRITTEN_PERIOD = new RegExp(
+  String.raw`(${WRITTEN_CLOCK} ?(?:--?|[~至到]) ?${WRITTEN_CLOCK})(?!\d)[\s,;、/和]*`,
+  'giy',
+);
+
+/**
+ * Reads the opening hours of a day, such as `上午8:00-12:00 下午2:00-5:30`. An empty text has none.
+ * @returns The periods as `HH:MM`, or undefined unless every character is understood.
+ */
+export function findDailyHours(written: string): { from: string; to: string }[] | undefined {
+  const text = plainText(written);
+  const matches = [...text.matchAll(WRITTEN_PERIOD)];
+  const clockOf = (ms: number): string =>
+    ms === DAY_MS ? '24:00' : new Date(ms).toISOString().slice(11, 16);
+  const hours = matches.flatMap(([, words = '']) => {
+    // A bare 2:00 probably means the afternoon, but may mean the night.
+    const period = /^[1-5]\D/.test(words) && !HALF_OF_DAY.test(words) ? undefined : findPeriod(words);
+    return period === undefined ? [] : { from: clockOf(period[0]), to: clockOf(period[1]) };
+  });
+  return hours.length === matches.length && matches.map(([all]) => all).join('') === text ? hours : undefined;
 }
 
 function describe(wallMs: number, zone: string): WrittenTime {

@@ -45,7 +45,7 @@ const FLAGS = new Map([
   ),
 ]);
 /** What people write in a cell that does not apply. */
-const NOTHING = /^(-*|\/|无|暂无)$/;
+const NOTHING = /^(-*|\/|无|暂无|n\/a)$/i;
 
 const foldName = (name: string): string => foldText(name.slice(0, 200)).replaceAll(/[\s()]/g, '');
 
@@ -88,7 +88,11 @@ export function cellReader(field: ImportField, { type, description = '' }: Field
     if (/^\d(\.\d+)?E\+\d+$/i.test(cell)) return { fixes: [importHints.roundedNumber.en] };
     if (field.isVerbatim === true || field.isSecret === true) return { value: cell };
     if (cell.length > CELL_LENGTH_MAX) return { fixes: [importHints.longCell.en] };
-    const text = plainText(cell).replace(/^'/, '');
+    // A program that takes every number for a fraction writes the extension 6201 as 6201.0 or 6,201.
+    const text = plainText(cell)
+      .replace(/^'/, '')
+      .replace(/^(\d+)\.0+$/, '$1')
+      .replace(/^\d\d?(?:,\d{3})+$/, (digits) => (type === 'array' ? digits : digits.replaceAll(',', '')));
     if (readChoice !== undefined) return readChoice(text);
     const flag = type === 'boolean' ? FLAGS.get(foldName(text)) : undefined;
     if (flag !== undefined) return { value: flag };

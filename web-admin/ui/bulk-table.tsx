@@ -1,6 +1,7 @@
 /** A table whose rows can be searched, selected, and acted on together. */
 import { App, Button, Flex, Input, Progress } from 'antd';
 import { useRef, useState, type ComponentProps, type Key, type ReactNode } from 'react';
+import { lowerText } from '#cluster/base/plain-text.ts';
 import { maskNumber } from '#cluster/base/masks.ts';
 import { toApiError } from './api.ts';
 import { errorText } from './error-text.ts';
@@ -39,7 +40,7 @@ type BulkTableProps<Row extends object> = ComponentProps<typeof DataTable<Row>> 
 const NAMES_SHOWN = 40;
 
 /** Numbers and MAC addresses are found however they are grouped. */
-const fold = (text: string): string => text.normalize('NFKC').toLowerCase().replaceAll(/[:.-]/g, '');
+const fold = (text: string): string => lowerText(text).replaceAll(/[:.-]/g, '');
 
 /** A whole phone number also finds its masked form. Sheets pad a name of two characters with spaces. */
 const hasWord = (text: string, word: string): boolean =>

@@ -16,7 +16,8 @@ import {
   type SelectProps,
   type SwitchProps,
 } from 'antd';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
+import { findPlainPhone } from '#cluster/base/written-phones.ts';
 import { useTexts } from './i18n.tsx';
 
 interface FieldProps extends Pick<FormItemProps, 'label' | 'extra'> {
@@ -48,7 +49,29 @@ export function fieldOf<Props>(render: (control: Omit<With<Props>, keyof FieldPr
   };
 }
 
-export const TextField = fieldOf<InputProps>((props) => <Input {...props} />);
+/**
+ * Gives the form the digits of a number such as (010) 6512-9700, and shows them once the user leaves the field. Any other text
+ * goes to the server as it was typed.
+ */
+function PhoneInput({ value, onChange, ...props }: InputProps): ReactNode {
+  const [typed, setTyped] = useState('');
+  const read = (text: string): string => findPlainPhone(text) ?? text;
+  return (
+    <Input
+      {...props}
+      value={typed !== '' && read(typed) === value ? typed : value}
+      onBlur={() => setTyped('')}
+      onChange={(event) => {
+        setTyped(event.target.value);
+        onChange?.({ ...event, target: { ...event.target, value: read(event.target.value) } });
+      }}
+    />
+  );
+}
+
+export const TextField = fieldOf<InputProps>((props) =>
+  props.inputMode === 'tel' ? <PhoneInput {...props} /> : <Input {...props} />,
+);
 export const TextAreaField = fieldOf<GetProps<typeof Input.TextArea>>((props) => (
   <Input.TextArea {...props} />
 ));

@@ -108,6 +108,8 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
       workbook: readFileSync(`${projectRoot}/test/support/tabular/recipients.xlsx`),
       headings: '手机号,姓名,日期,时间\n13911113001,测甲,2099/1/2,9:30',
       serial: '序号,手机号,姓名,日期,时间\n1,13911113001,测甲,2099年1月2日,9：30',
+      oneColumn: '手机号,姓名,就诊日期\n13911113001.0,测甲,2099年1月2日9:30',
+      iso: '手机号,姓名,就诊日期\n13911113001,测甲,2099-01-02T09:30:00',
       export: '患者姓名,联系电话,预约时间\n测甲,139 1111 3001,2099-01-02 09:30:00',
     };
     for (const [name, file] of Object.entries(files)) {
@@ -133,7 +135,7 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
       '3:date',
     ]);
     assert.equal(await store.query(['SELECT COUNT(*) AS count FROM campaigns'], 'weak', 5000), [
-      { count: 5 },
+      { count: 7 },
     ]);
     const stranger = await scene.user('supervisor', 'complaints');
     assert.is(

@@ -1,5 +1,6 @@
 /** Orders search results by how well they match. Pure. */
 import { sum } from '#cluster/base/lists.ts';
+import { lowerText } from '#cluster/base/plain-text.ts';
 import type { matchPinyin } from './pinyin.ts';
 
 export interface Searchable {
@@ -13,7 +14,7 @@ const COST = { whole: 0, start: 1, inside: 2, context: 3, none: Infinity };
 
 /** Chinese input methods produce full-width letters, and apostrophes between syllables. */
 export function normalise(text: string): string {
-  return text.normalize('NFKC').replaceAll("'", '').toLowerCase().trim();
+  return lowerText(text).replaceAll("'", '');
 }
 
 function costOf(text: string, word: string, pinyin: typeof matchPinyin | undefined): number {

@@ -12,7 +12,7 @@ import { LIST_COLUMNS, type ListColumn } from '#cluster/schema/campaign-states.j
 import { isMobileNumber, listVariables } from '#cluster/rules/sms/model/sms-text.js';
 import { businessErrors } from '../../errors.js';
 import { findContradiction } from '../../patients/patient-index/decide-identity.js';
-import { findWrittenTime } from '#cluster/base/written-time.js';
+import { findWrittenTime, type WrittenTime } from '#cluster/base/written-time.js';
 import { present } from '../../patients/connectors/records.js';
 import { hasLink } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
@@ -31,14 +31,18 @@ const ANY_DAY = '2001-01-15';
 /** A list may address a patient by the family name alone. */
 const SALUTATION = /^(\p{Script=Han}+?)(?:先生|女士|小姐|小朋友|家长|家属|\*.*)$/u;
 
-/** Reads a time or a period as it is read from a HIS. Returns `HH:MM`. */
-function findTimes(written: string | undefined, zone: string): readonly [start?: string, end?: string] {
-  const found = written === undefined ? undefined : findWrittenTime(written, zone, ANY_DAY);
-  if (found?.day !== ANY_DAY) return [];
-  const clockOf = (wallMs: number): string => dateTimeText(wallMs, zone).slice(11, 16);
-  return found.endWallMs === undefined
-    ? [clockOf(found.wallMs)]
-    : [clockOf(found.wallMs), clockOf(found.endWallMs)];
+/** Returns the start and the end of a period as `HH:MM`, or the start alone. */
+function clocksOf({ wallMs, endWallMs }: WrittenTime, zone: string): readonly string[] {
+  return [wallMs, endWallMs ?? []].flat().map((ms) => dateTimeText(ms, zone).slice(11, 16));
+}
+
+/** A HIS often exports the day and the time in one column. Cells that disagree are left for the check to refuse. */
+function splitDateTime(cells: Cells, zone: string): Cells {
+  const { time, ...others } = cells;
+  const found = findWrittenTime(time ?? cells.date ?? '', zone);
+  if (found === undefined || (time !== undefined && findDate(cells.date ?? found.day) !== found.day))
+    return cells;
+  return { ...others, date: found.day, ...(found.hasTime && { time: clocksOf(found, zone).join('-') }) };
 }
 
 /** A row with a mistyped patient ID would let one patient's answer change another's appointment. */
@@ -106,7 +110,8 @@ class ListReader {
   #readTime(cells: Cells, report: Report) {
     const { timestamps, timeZone, nowWallMs } = this.#parts;
     const date = findDate(cells.date ?? '');
-    const [time, endTime] = findTimes(cells.time, timeZone);
+    const period = cells.time === undefined ? undefined : findWrittenTime(cells.time, timeZone, ANY_DAY);
+    const [time, endTime] = period?.day === ANY_DAY ? clocksOf(period, timeZone) : [];
     const startWallMs =
       date?.length === 'YYYY-MM-DD'.length
         ? timestamps.find(`${date}${time ?? ''}`.replaceAll(/\D/g, ''))
@@ -171,7 +176,11 @@ export async function readList(
       problems.push({ line, column, problem, fix });
     };
     const named = present(Object.fromEntries(LIST_COLUMNS.map((column, index) => [column, cells[index]])));
-    const contact = reader.read(`${campaignId}.${String(line)}`, named, report);
+    const contact = reader.read(
+      `${campaignId}.${String(line)}`,
+      splitDateTime(named, parts.timeZone),
+      report,
+    );
     const identity = JSON.stringify(contact.content);
     const first = firstLines.get(identity);
     if (first === undefined) firstLines.set(identity, line);

@@ -8,6 +8,8 @@ import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { normalisePhone } from '../../base/model/directory-lookups.js';
 import { Assignee, type TicketChange, type TicketStep } from './schemas.js';
+import { valueIn } from './model/ticket-forms.js';
+import { withReadPhone } from './read-phone.js';
 import { loadSla } from './sla.js';
 import type { TicketStatus } from '#cluster/schema/tickets.js';
 import { ticketErrors } from './errors.js';
@@ -110,7 +112,7 @@ export function changeTicket(
   const allowed = listActions(actor, ticket);
   const isAllowed = actionsOfChange(edit.change).every((action) => allowed.includes(action));
   if (!isAllowed && decideAccess(actor, ticket) !== 'manage') throw ticketErrors.TICKET_ACTION_REFUSED();
-  return saveChange(context, actor, ticket, edit);
+  return saveChange(context, actor, ticket, { ...edit, change: withReadPhone(edit.change) });
 }
 
 function changeOfStep(
@@ -156,7 +158,7 @@ async function saveChange(
   const columns = codedChanges(context, ticket, change);
   const oldFields = fieldsOf(context, ticket);
   const fields = { ...oldFields, ...change.fields };
-  const edited = Object.keys(fields).filter((id) => fields[id] !== (oldFields[id] ?? ''));
+  const edited = Object.keys(fields).filter((id) => fields[id] !== valueIn(oldFields, id));
   // Only what changes is checked, because a department may have been deleted or a field added since.
   const entered = LISTED_FIELDS.filter((name) => name in columns && !(name === 'owner' && step));
   if (entered.length > 0 || edited.length > 0) {
@@ -167,7 +169,7 @@ async function saveChange(
   const detail = Object.fromEntries(
     Object.entries(columns).map(([name, value]) => [name, String(value ?? '')]),
   );
-  const replaced = edited.flatMap((id) => oldFields[id] ?? []);
+  const replaced = edited.flatMap((id) => valueIn(oldFields, id) || []);
   if (edited.length > 0) {
     columns['fields'] = encryptFields(dataKey, fields);
     detail['fields'] = '';

@@ -1,30 +1,21 @@
 /** Saves the tickets of a sheet, which the import has checked. */
-import { dayOf, periodOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
-import { LISTED } from '#cluster/store/store.js';
-import type { DataContext, ServiceContext } from '../../base/context.js';
+import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { normalisePhone } from '../../base/model/directory-lookups.js';
 import { planOpenTicket } from './open-ticket.js';
+import { withReadPhone } from './read-phone.js';
 import type { TicketRequest } from './schemas.js';
 import { loadSla } from './sla.js';
 
 type ImportedTicket = Omit<TicketRequest, 'requestKey'> & {
   readonly ticketId: string;
-  /** The deadlines of an earlier day's ticket count from the start of that day. */
-  readonly receivedOn?: string;
+  /** The deadlines count from this time, and without it from now. */
+  readonly receivedWallMs: number | undefined;
 };
 
 /** Kept small because a write blocks all others. */
 const BATCH = 100;
-
-export async function listExistingIds({ store }: DataContext, ids: readonly string[]): Promise<Set<string>> {
-  const rows = await store.readLatest([
-    `SELECT ticket_id FROM tickets WHERE ticket_id IN ${LISTED}`,
-    JSON.stringify(ids),
-  ]);
-  return new Set(rows.map((row) => row.ticket_id));
-}
 
 /** @param onSaved Called for each batch. After a failure, importing the file again adds the rest. */
 export async function openImported(
@@ -33,24 +24,26 @@ export async function openImported(
   tickets: readonly ImportedTicket[],
   onSaved: (count: number) => void,
 ): Promise<void> {
-  const { store, dataKey, directory, clock, timeZone } = context;
+  const { store, dataKey, directory, clock } = context;
   const findDueTimes = await loadSla(context, 'readLatest');
   const savedWallMs = nowOf(clock);
-  const today = dayOf(savedWallMs, timeZone);
   for (let at = 0; at < tickets.length; at += BATCH) {
-    const batch = tickets.slice(at, at + BATCH).map(({ receivedOn = today, phone = '', ...ticket }) =>
-      planOpenTicket(dataKey, findDueTimes, {
-        subject: '',
-        description: '',
-        priority: 'normal',
-        ...ticket,
-        channel: 'import',
-        phone: normalisePhone(directory(), phone),
-        createdBy: accountId,
-        createdWallMs: receivedOn === today ? savedWallMs : periodOf([receivedOn, receivedOn], timeZone).from,
-        savedWallMs,
-      }),
-    );
+    const batch = tickets
+      .slice(at, at + BATCH)
+      .map(withReadPhone)
+      .map(({ receivedWallMs = savedWallMs, phone = '', ...ticket }) =>
+        planOpenTicket(dataKey, findDueTimes, {
+          subject: '',
+          description: '',
+          priority: 'normal',
+          ...ticket,
+          channel: 'import',
+          phone: normalisePhone(directory(), phone),
+          createdBy: accountId,
+          createdWallMs: receivedWallMs,
+          savedWallMs,
+        }),
+      );
     await store.write(batch);
     onSaved(batch.length);
   }

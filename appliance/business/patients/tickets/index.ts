@@ -12,7 +12,8 @@ export {
 export { changeTicket, listAssignees, takeStep } from './change-ticket.js';
 export { ticketErrors } from './errors.js';
 export { ticketForms } from './forms.js';
-export { listExistingIds, openImported } from './import-tickets.js';
+export { matchImported } from './match-imported.js';
+export { openImported } from './import-tickets.js';
 export { planOpenTicket, type NewTicket } from './open-ticket.js';
 export { readAllTickets, type ScannedTicket } from './scan-tickets.js';
 export {

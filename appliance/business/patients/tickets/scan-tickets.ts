@@ -3,7 +3,7 @@
  * (docs/adr/0176), so it is decrypted in small pages, between which the panel serves other requests.
  */
 import { isOperatingError } from '#cluster/base/errors.js';
-import { plainText } from '#cluster/base/written-text.js';
+import { foldText } from '#cluster/base/written-text.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
@@ -55,8 +55,6 @@ async function* scan({ store }: DataContext, condition: Statement, start = START
   }
 }
 
-const fold = (text: string): string => plainText(text).toLowerCase();
-
 function matchText(
   { dataKey }: DataContext,
   { row, notes }: ScannedTicket,
@@ -70,8 +68,8 @@ function matchText(
       ...Object.values(JSON.parse(fields) as FieldValues),
       ...notes.map(({ text }) => dataKey.decrypt('ticket_events.text', text)),
     ];
-    const text = fold(parts.join('\n'));
-    const words = fold(search).split(/\s/);
+    const text = foldText(parts.join('\n'));
+    const words = foldText(search).split(/\s/);
     return words.every((word) => text.includes(word)) ? 'matches' : 'differs';
   } catch (error) {
     if (!isOperatingError(error)) throw error;

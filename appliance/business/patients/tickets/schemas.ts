@@ -70,7 +70,7 @@ const fields = {
   fields: Type.Record(Type.String(), fieldValue, { maxProperties: 50, description: ticketHints.entries.en }),
   subject: text(SUBJECT_LENGTH_MAX, ticketHints.subject.en, 0),
   description: text(TEXT_LENGTH_MAX, ticketHints.text.en, 0),
-  phone: Type.String({ pattern: '^(\\+?\\d{3,20})?$', description: ticketHints.phoneNumber.en }),
+  phone: text(100, ticketHints.phoneNumber.en, 0),
 };
 
 export const TicketRequest = Type.Object({
@@ -158,7 +158,7 @@ export const TicketView = frozen(
 );
 export type TicketView = Static<typeof TicketView>;
 
-export const day = Type.String({ pattern: '^2\\d{3}-\\d\\d-\\d\\d$', description: requestHints.day.en });
+const day = Type.String({ pattern: '^2\\d{3}-\\d\\d-\\d\\d$', description: requestHints.day.en });
 
 /** A place in the tickets, newest first. */
 export const TicketCursor = Type.Object(

@@ -11,6 +11,7 @@ import { checkEntered, checkNewType } from './forms.js';
 import { isTicketStaff } from './model/ticket-access.js';
 import { planOpenTicket } from './open-ticket.js';
 import { TicketRequest, TicketView } from './schemas.js';
+import { withReadPhone } from './read-phone.js';
 import { loadSla } from './sla.js';
 import { fieldsOf, planEvent, readEvents, summaryOf, type TicketRow } from './ticket-store.js';
 
@@ -27,10 +28,11 @@ function idOf({ accountId }: Actor, requestKey: string): string {
 export async function openTicket(
   context: ServiceContext,
   actor: Actor,
-  request: TicketRequest,
+  written: TicketRequest,
   call?: AgentCall,
 ): Promise<{ readonly ticketId: string; readonly number: number }> {
   const { store, dataKey, directory, clock } = context;
+  const request = withReadPhone(written);
   const { type, department, assignee = '', phone = '', subject = '', description = '' } = request;
   checkNewType(type);
   // That complaint is reported with one key and no form, and an alarm depends on it.

@@ -6,7 +6,6 @@ import { text } from '#appliance/business/base/schemas.js';
 import { createCampaign, identifyList } from '#appliance/business/channels/campaigns/index.js';
 import { campaignHints } from '#appliance/business/channels/campaigns/model/hints.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import { findDate, plainText } from '#cluster/base/written-text.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import { LIST_COLUMNS, type ListColumn } from '#cluster/schema/campaign-states.js';
 import type { Problem } from '#cluster/schema/problems.js';
@@ -67,21 +66,8 @@ const RECIPIENTS = {
   rowsMax: 10_000,
 };
 
-/** A HIS often exports the day and the time in one column. Cells that disagree are left for the check to refuse. */
-function splitDateTime(cells: Cells): Cells {
-  const [, day = '', time] =
-    /^(\d{4}\S+) ((?:[上中下]午 ?)?\d\d?[:点].*)$/.exec(plainText(cells.time ?? cells.date ?? '')) ?? [];
-  const { date = day } = cells;
-  if (time === undefined || findDate(date) !== findDate(day)) return cells;
-  // A database writes a plain date with midnight.
-  return { ...cells, date, time: /^[0:]+$/.test(time) ? '' : time };
-}
-
 function linesOf(rows: readonly ImportRow<Cells>[]) {
-  return rows.map(({ line, value }) => {
-    const cells = splitDateTime(value);
-    return { line, cells: LIST_COLUMNS.map((column) => cells[column] ?? '') };
-  });
+  return rows.map(({ line, value }) => ({ line, cells: LIST_COLUMNS.map((column) => value[column] ?? '') }));
 }
 
 /** Reads a list for a program that creates the draft in one request. */

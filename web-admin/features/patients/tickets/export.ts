@@ -6,7 +6,7 @@ import {
   ticketForms,
   type ScannedTicket,
 } from '#appliance/business/patients/tickets/index.js';
-import { nameIn } from '#appliance/business/patients/tickets/model/ticket-forms.js';
+import { BUILT_IN_FIELDS, nameIn, valueIn } from '#appliance/business/patients/tickets/model/ticket-forms.js';
 import type { TicketFilter } from '#appliance/business/patients/tickets/schemas.js';
 import { phoneText } from '#cluster/base/formats.js';
 import { decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
@@ -58,10 +58,9 @@ export async function openTicketSheet(
     [texts['tickets.resolutionDue'], ({ resolutionDueWallMs }) => timeCell(resolutionDueWallMs, timeZone)],
     [texts['tickets.resolvedAt'], ({ row }) => timeCell(row.resolved_wall_ms, timeZone)],
     [texts['ticketField.rating'], ({ rating }) => [rating ?? undefined, 'count']],
-    ...forms.types
-      .flatMap(({ fields }) => fields)
+    ...[...forms.types.flatMap(({ fields }) => fields), ...BUILT_IN_FIELDS]
       .filter((field, at, all) => all.findIndex(({ id }) => id === field.id) === at)
-      .map(({ id, names }): Column<Line> => [names[language], ({ fields }) => fields[id] ?? '']),
+      .map(({ id, names }): Column<Line> => [names[language], ({ fields }) => valueIn(fields, id)]),
   ];
   const counter = { rows: 0 };
   async function* readPages(): AsyncGenerator<readonly Line[]> {

@@ -3,41 +3,57 @@ import Type, { type Static } from 'typebox';
 import type { ServiceContext } from '#appliance/business/base/context.js';
 import type { Actor } from '#appliance/business/base/model/actor.js';
 import { filled } from '#appliance/business/base/schemas.js';
-import { listExistingIds, openImported, ticketForms } from '#appliance/business/patients/tickets/index.js';
-import { ticketHints } from '#appliance/business/patients/tickets/model/hints.js';
 import {
+  changeTicket,
+  matchImported,
+  openImported,
+  ticketForms,
+} from '#appliance/business/patients/tickets/index.js';
+import { ticketHints } from '#appliance/business/patients/tickets/model/hints.js';
+import { decideAccess } from '#appliance/business/patients/tickets/model/ticket-access.js';
+import {
+  BUILT_IN_FIELDS,
   findFormProblems,
   offered,
   offeredTypes,
+  REFERENCE,
 } from '#appliance/business/patients/tickets/model/ticket-forms.js';
 import { SUBJECT_LENGTH_MAX } from '#appliance/business/patients/tickets/model/ticket-rules.js';
-import {
-  day,
-  fieldValue,
-  TicketRequest,
-  type TicketForms,
-} from '#appliance/business/patients/tickets/schemas.js';
+import { fieldValue, TicketRequest, type TicketForms } from '#appliance/business/patients/tickets/schemas.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { sha256Of } from '#cluster/base/sha256.js';
-import { findDate } from '#cluster/base/written-text.js';
+import { fillHint } from '#cluster/base/text-table.js';
+import { findPhoneField } from '#cluster/base/written-phones.js';
+import { findWrittenTime } from '#cluster/base/written-time.js';
 import { TICKET_PRIORITIES } from '#cluster/schema/tickets.js';
+import { importHints } from '#cluster/tabular/hints.js';
+import type { ImportRow } from '#cluster/tabular/map-table.js';
 import { runImport, type ImportCall } from '#web-admin/http/run-import.js';
 import { messages } from './messages.js';
 
 const TicketRow = Type.Object({
   ...Type.Omit(TicketRequest, ['requestKey', 'assignee', 'fields']).properties,
   subject: filled(SUBJECT_LENGTH_MAX, ticketHints.subject.en),
-  receivedOn: Type.Optional(day),
+  receivedOn: Type.Optional(Type.String()),
+  reference: Type.Optional(fieldValue),
+  number: Type.Optional(fieldValue),
 });
 type TicketRow = Static<typeof TicketRow>;
 
 /** A type's field is found by its name, so that several types can share a column. */
 const keyOf = ({ names }: TicketForms['sources'][number]): string => `field ${names.zh}`;
 
+/** A spreadsheet drops leading zeros, and may group thousands. */
+const identityOf = (reference: string): string =>
+  reference.toUpperCase().replaceAll(/^0+(?=\d+$)|(?<=^\d[\d .]*)[ .](?=\d{3}\b)/g, '');
+
 function describeColumns(forms: TicketForms, { directory }: ServiceContext) {
   const { departments } = directory();
   const priorities = TICKET_PRIORITIES.map((id) => ({ id, names: messages[`ticketPriority.${id}`] }));
   const types = offeredTypes(forms);
+  const renamed = types.flatMap(({ fields }) =>
+    fields.flatMap(({ id, names }) => (id === REFERENCE ? [names.zh, names.en] : [])),
+  );
   return {
     subject: {
       title: messages['ticketField.subject'],
@@ -55,18 +71,38 @@ function describeColumns(forms: TicketForms, { directory }: ServiceContext) {
     phone: {
       title: messages['ticketField.phone'],
       aliases: ['电话', '手机', '来电号码', '联系方式'],
-      normalise: (cell: string) => cell.replaceAll(/[\s-]/g, ''),
     },
     priority: { title: messages['ticketField.priority'], aliases: ['紧急程度'], choices: priorities },
     source: { title: messages['ticketField.source'], aliases: ['来源'], choices: offered(forms.sources) },
     cause: { title: messages['ticketField.cause'], aliases: ['原因'], choices: offered(forms.causes) },
     concerned: { title: messages['ticketField.concerned'], aliases: ['被投诉科室'], choices: departments },
-    receivedOn: { title: messages['tickets.receivedOn'], aliases: ['受理时间', '日期'], normalise: findDate },
+    receivedOn: {
+      title: messages['tickets.receivedOn'],
+      aliases: ['受理时间', '日期', '创建时间', 'Created'],
+    },
+    reference: {
+      title: BUILT_IN_FIELDS[0].names,
+      aliases: [
+        ...renamed,
+        '外部编号',
+        '受理编号',
+        '诉求编号',
+        '流水号',
+        '编号',
+        '单号',
+        'Serial number',
+        'Serial no.',
+      ],
+    },
+    number: { title: messages['tickets.number'], aliases: ['工单编号'] },
   };
 }
 
-/** Moves the cells of the types' own fields into `fields`. One that the row's type lacks keeps its column's key. */
-function toTicket(forms: TicketForms, row: TicketRow) {
+/**
+ * Moves the cells of the types' own fields into `fields`. One that the row's type lacks keeps its column's key.
+ * @param place Identifies a row that has no reference.
+ */
+function toTicket(forms: TicketForms, row: TicketRow, place: string) {
   const own = offered(forms.types.find(({ id }) => id === row.type)?.fields ?? []);
   const cells = Object.entries(row).filter(([key]) => !(key in TicketRow.properties));
   const fields = cells.map(
@@ -74,11 +110,14 @@ function toTicket(forms: TicketForms, row: TicketRow) {
   );
   const columnOf = (path: string): string => {
     const id = path.replace(/^fields\./, '');
-    return own.filter((one) => one.id === id).map(keyOf)[0] ?? id;
+    return own.filter((one) => one.id === id && id !== REFERENCE).map(keyOf)[0] ?? id;
   };
-  // A row is recognised by its content, also in a file that has been saved again or has grown.
-  const ticketId = `import-${sha256Of(JSON.stringify(row)).slice(0, 24)}`;
-  return { ticket: { ...row, ticketId, fields: Object.fromEntries(fields) }, columnOf };
+  const reference = row.reference ?? row.number ?? '';
+  const ticketId = `import-${sha256Of(identityOf(reference) || place).slice(0, 24)}`;
+  return {
+    ticket: { ...row, ticketId, fields: { ...Object.fromEntries(fields), [REFERENCE]: reference } },
+    columnOf,
+  };
 }
 
 export async function importTickets(
@@ -88,9 +127,28 @@ export async function importTickets(
   audit: (count: number) => void,
 ) {
   const { settings: forms } = await ticketForms.read(context);
-  const extra = offered(forms.types).flatMap(({ fields }) => offered(fields));
+  const extra = offered(forms.types)
+    .flatMap(({ fields }) => offered(fields))
+    .filter(({ id }) => id !== REFERENCE);
   const extraSchemas = Object.fromEntries(extra.map((field) => [keyOf(field), Type.Optional(fieldValue)]));
-  const today = dayOf(context.clock.wallMs(), context.timeZone);
+  const nowWallMs = context.clock.wallMs();
+  const today = dayOf(nowWallMs, context.timeZone);
+  // Without references, only the same upload on the same day is a repetition.
+  const upload = `${today} ${sha256Of(call.body.fileBase64 ?? '')} ${String(call.body.sheet ?? 0)}`;
+  const read = async (rows: readonly ImportRow<TicketRow>[]) => {
+    const planned = rows.map(({ line, value }) => {
+      const { ticket, ...rest } = toTicket(forms, value, `${upload} ${String(line)}`);
+      const received = findWrittenTime(value.receivedOn ?? today, context.timeZone);
+      const receivedWallMs =
+        received?.day === today && !received.hasTime ? undefined : (received?.wallMs ?? Infinity);
+      return { ...rest, line, ticket: { ...ticket, receivedWallMs } };
+    });
+    const known = await matchImported(
+      context,
+      planned.map(({ ticket }) => ticket),
+    );
+    return planned.map((one, at) => ({ ...one, known: known[at] }));
+  };
   return runImport(call, {
     schema: Type.Object({ ...TicketRow.properties, ...extraSchemas }) as typeof TicketRow,
     fields: {
@@ -99,27 +157,32 @@ export async function importTickets(
     },
     subjects: ['工单', 'ticket'],
     async plan(rows, report) {
-      const planned = rows.map(({ line, value }) => ({ line, ...toTicket(forms, value) }));
-      const known = await listExistingIds(
-        context,
-        planned.map(({ ticket }) => ticket.ticketId),
-      );
-      return planned.map(({ line, ticket, columnOf }) => {
-        if (known.has(ticket.ticketId)) return 'unchanged';
-        known.add(ticket.ticketId);
+      const lines = new Map<string, number>();
+      return (await read(rows)).map(({ line, ticket, columnOf, known }) => {
+        const first = lines.getOrInsert(known?.row.ticket_id ?? ticket.ticketId, line);
+        if (first !== line) report(line, 'reference', fillHint(importHints.repeatedCell, { line: first }));
+        if (known !== undefined) {
+          if (Object.keys(known.change).length === 0) return 'unchanged';
+          if (known.row.status === 'closed' || decideAccess(actor, known.row) !== 'manage')
+            report(line, 'subject', ticketHints.takenReference.en);
+          return 'change';
+        }
         for (const { path, fix } of findFormProblems(forms, ticket)) report(line, columnOf(path), fix);
-        if ((ticket.receivedOn ?? today) > today) report(line, 'receivedOn', ticketHints.pastDay.en);
+        if (ticket.phone !== undefined && !findPhoneField(ticket.phone))
+          report(line, 'phone', ticketHints.phoneNumber.en);
+        if ((ticket.receivedWallMs ?? 0) > nowWallMs) report(line, 'receivedOn', ticketHints.pastDay.en);
         return 'add';
       });
     },
     async apply(rows) {
-      await openImported(
-        context,
-        actor,
-        rows.map(({ value }) => toTicket(forms, value).ticket),
-        audit,
-      );
-      return { added: rows.length };
+      const planned = await read(rows);
+      const added = planned.flatMap(({ ticket, known }) => (known ? [] : ticket));
+      await openImported(context, actor, added, audit);
+      for (const { row, change } of planned.flatMap(({ known }) => known ?? [])) {
+        await changeTicket(context, actor, row, { revision: row.revision, change });
+        audit(1);
+      }
+      return { added: added.length };
     },
   });
 }

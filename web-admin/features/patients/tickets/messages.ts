@@ -227,8 +227,8 @@ export const messages = {
   'tickets.receivedOn': { en: 'Received on', zh: '受理日期' },
   'tickets.import': { en: 'Import tickets', zh: '导入工单' },
   'tickets.importHelp': {
-    en: 'Each row opens a ticket. Its deadlines count from the day on which it was received. A row that was imported before is left out, unless it has been edited since.',
-    zh: '每行创建一条工单，时限从受理日期起算。导入过的行不会重复创建；内容改动过的行视为新工单。',
+    en: 'Each row opens a ticket. Its deadlines count from when it was received. A row with a known reference opens no second ticket, and corrects the text of the first.',
+    zh: '每行创建一条工单，时限从受理时间起算。编号已导入过的行不会重复创建，只更正原工单的标题和内容。',
   },
   'tickets.forms': { en: 'Types and fields', zh: '类型与字段' },
   'tickets.formsHelp': {

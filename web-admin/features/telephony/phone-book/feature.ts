@@ -5,8 +5,12 @@ import { editedSettings, SavedVersion, strict } from '#appliance/business/base/s
 import { listPhoneBook, phoneBook as book } from '#appliance/business/telephony/phone-book/index.js';
 import { phoneBookHints } from '#appliance/business/telephony/phone-book/model/hints.js';
 import { findEntryProblems } from '#appliance/business/telephony/phone-book/model/listings.js';
-import { findWeeklyHours } from '#appliance/business/telephony/phone-book/model/opening-hours.js';
-import { ENTRIES_MAX, PhoneBookEntry } from '#appliance/business/telephony/phone-book/schemas.js';
+import { readEntry } from '#appliance/business/telephony/phone-book/model/read-entry.js';
+import {
+  ENTRIES_MAX,
+  PhoneBookEntry,
+  WrittenEntry,
+} from '#appliance/business/telephony/phone-book/schemas.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { routeWith } from '#web-admin/http/route.js';
@@ -49,15 +53,16 @@ const routes = {
     summary: 'Add or change an entry; `replaces` names the one to change; audited',
     access: OPERATOR_ROLES,
     body: editedSettings(
-      Type.Object({ ...PhoneBookEntry.properties, replaces: Type.Optional(PhoneBookEntry.properties.name) }),
+      Type.Object({ ...WrittenEntry.properties, replaces: Type.Optional(PhoneBookEntry.properties.name) }),
     ),
     response: SavedVersion,
-    async handle({ context, commands, account, body: { version, replaces, ...entry }, audit }) {
-      const { name, number, hours } = entry;
+    async handle({ context, commands, account, body: { version, replaces, ...written }, audit }) {
+      const entry = readEntry(written, (field, fix) => {
+        throw badField(field, 'is not valid', fix);
+      });
+      const { name, number } = entry;
       const reach = await commands.ask('calls', 'reachNumbers', { numbers: [number] });
       if (reach[number] === 'none') throw badField('number', 'has no route', phoneBookHints.noRoute.en);
-      if (hours !== undefined && findWeeklyHours(hours) === undefined)
-        throw badField('hours', 'is not valid', phoneBookHints.hours.en);
       const before = await book.read(context);
       // The checks below would blame the user for a colleague's change.
       if (version !== before.version) throw requestErrors.PANEL_CONFLICT({ what: 'the phone book' });

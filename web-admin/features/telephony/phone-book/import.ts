@@ -1,34 +1,28 @@
 /** Imports a sheet with one ward or office in each row. A row replaces the entry with the same name. */
+import { isDeepStrictEqual } from 'node:util';
 import { phoneBook } from '#appliance/business/telephony/phone-book/index.js';
 import { phoneBookHints } from '#appliance/business/telephony/phone-book/model/hints.js';
 import { findEntryProblems } from '#appliance/business/telephony/phone-book/model/listings.js';
-import { findWeeklyHours } from '#appliance/business/telephony/phone-book/model/opening-hours.js';
-import { ENTRIES_MAX, PhoneBookEntry } from '#appliance/business/telephony/phone-book/schemas.js';
+import { readEntry } from '#appliance/business/telephony/phone-book/model/read-entry.js';
+import {
+  ENTRIES_MAX,
+  WrittenEntry,
+  type PhoneBookEntry,
+} from '#appliance/business/telephony/phone-book/schemas.js';
 import { runImport, type ImportCall } from '#web-admin/http/run-import.js';
 import type { Parts } from './feature.js';
 import { messages } from './messages.js';
-
-/** Two extensions in one cell, as in "6101 6102" or "6101-6102", must not be joined into a local number. */
-function findDigits(cell: string): string | undefined {
-  const digits = cell.replaceAll(/[ ()-]/g, '');
-  return digits === cell || /^(?:\(?[0+]|[48]00\D|1[3-9]\d\D\d{4}\D\d{4}$)/.test(cell) ? digits : undefined;
-}
 
 const FIELDS = {
   name: { title: messages['phoneBook.name'], aliases: ['科室', '部门', '病区', 'ward'], isUnique: true },
   number: {
     title: { en: 'Number', zh: '号码' },
     aliases: ['分机', '分机号', '内线', '短号', '电话', 'extension', 'phone'],
-    normalise: findDigits,
   },
   otherNames: { title: messages['phoneBook.otherNames'], aliases: ['简称', '俗称'] },
-  hours: {
-    title: messages['phoneBook.hours'],
-    aliases: ['上班时间', '开放时间'],
-    normalise: (cell: string) => findWeeklyHours(cell) && cell,
-  },
+  hours: { title: messages['phoneBook.hours'], aliases: ['上班时间', '开放时间'] },
   isPublic: { title: messages['phoneBook.isPublic'], aliases: ['公开'] },
-  outsideNumber: { title: messages['phoneBook.outsideNumber'], aliases: ['外线'], normalise: findDigits },
+  outsideNumber: { title: messages['phoneBook.outsideNumber'], aliases: ['外线'] },
 };
 
 export async function importEntries(
@@ -40,12 +34,16 @@ export async function importEntries(
   const { version, settings } = await phoneBook.read(context);
   const entries = new Map(settings.entries.map((entry) => [entry.name, entry]));
   return runImport(call, {
-    schema: PhoneBookEntry,
+    schema: WrittenEntry,
     fields: FIELDS,
     subjects: ['科室', '部门', '病区', '院内', '联系'],
     rowsMax: ENTRIES_MAX,
-    async plan(rows, report) {
-      const numbers = rows.map(({ value }) => value.number);
+    async plan(written, report) {
+      const rows = written.map(({ line, value }) => ({
+        line,
+        value: readEntry(value, report.bind(null, line)),
+      }));
+      const numbers = rows.flatMap(({ value }) => value.number || []);
       const reach = await commands.ask('calls', 'reachNumbers', { numbers });
       const after = new Map([...entries, ...rows.map(({ value }) => [value.name, value] as const)]);
       const check = findEntryProblems([...after.values()]);
@@ -55,13 +53,13 @@ export async function importEntries(
         if (reach[value.number] === 'none') report(line, 'number', phoneBookHints.noRoute.en);
         if (entries.set(value.name, value).size > ENTRIES_MAX) report(line, '', phoneBookHints.full.en);
         if (known === undefined) return 'add';
-        return JSON.stringify(known) === JSON.stringify(value) ? 'unchanged' : 'change';
+        return isDeepStrictEqual(known, value) ? 'unchanged' : 'change';
       });
     },
     async apply(rows) {
       const edit = { settings: { entries: [...entries.values()] }, version, by };
       const saved = await phoneBook.save(context, edit);
-      for (const { value } of rows) audit(value);
+      for (const { value } of rows) audit(entries.get(value.name) ?? value);
       return { version: saved };
     },
   });

@@ -26,6 +26,8 @@ export const messages = {
   'phoneBook.hours': { en: 'Opening hours', zh: '工作时间' },
   'phoneBook.isPublic': { en: 'Public', zh: '对外公开' },
   'phoneBook.outsideNumber': { en: 'Direct line', zh: '外线号码' },
+  'phoneBook.extension': { en: 'Then extension', zh: '转分机' },
+  'phoneBook.remark': { en: 'Remark for agents', zh: '备注（仅坐席可见）' },
   'officeState.open': { en: 'Open', zh: '上班中' },
   'officeState.closed': { en: 'Closed', zh: '已下班' },
   'audit.phoneBookEntrySaved': { en: 'Saved an entry of the phone book', zh: '保存电话簿条目' },

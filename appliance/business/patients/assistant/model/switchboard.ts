@@ -46,18 +46,20 @@ export function serveListing(before: DialogueState, option: ListingOption, world
   const { phoneBook } = world;
   const listing = phoneBook?.listings.find(({ name }) => name === option.name);
   if (phoneBook === undefined || listing === undefined) return handOver(before, 'unavailable');
-  const { name, told, extension } = listing;
+  const { name, told, toldExtension, extension } = listing;
   const office = textValue(name);
   const closed = findClosedLine(listing, phoneBook);
   const state = { ...before, task: undefined, failures: 0 };
   const mayConnect = phoneBook.canConnect && extension !== undefined && closed === undefined;
   if (mayConnect && option.action === 'connect')
     return ask({ ...state, extension }, 'agent', [line('toOffice', { office })]);
-  const number = line(mayBeExtension(told) ? 'officeExtension' : 'officeNumber', {
-    office,
-    number: [{ kind: 'digits', digits: told }],
-  });
-  const served = say({ ...state, isServed: true }, number, ...(closed === undefined ? [] : [closed]));
+  const numbers = [told, toldExtension ?? []].flat().map((digits, at) =>
+    line(at > 0 || mayBeExtension(digits) ? 'officeExtension' : 'officeNumber', {
+      office,
+      number: [{ kind: 'digits', digits }],
+    }),
+  );
+  const served = say({ ...state, isServed: true }, ...numbers, ...(closed === undefined ? [] : [closed]));
   return mayConnect
     ? offer(served, { ...option, action: 'connect' }, 'askConnect')
     : askRequest(served, world, 'anythingElse');

@@ -9,7 +9,14 @@ export const ticketHints = defineHints('ticket', {
   },
   text: { en: 'Enter a text of at most 4000 characters.', zh: '请填写不超过 4000 个字符的内容。' },
   subject: { en: 'Enter a subject of at most 200 characters.', zh: '标题不能超过 200 个字符。' },
-  phoneNumber: { en: 'Enter a phone number without spaces.', zh: '请填写电话号码，不含空格。' },
+  phoneNumber: {
+    en: 'Enter a whole phone number, such as 010-65123456-801.',
+    zh: '请填写完整的电话号码，如 010-65123456-801。',
+  },
+  takenReference: {
+    en: 'A ticket that is closed, or that you may not edit, has this reference and another text. Give a new case a new reference, or remove the row.',
+    zh: '该编号已属于一条内容不同的工单，且该工单已关闭或您无权修改。新事项请使用新编号，否则请删除此行。',
+  },
   rating: { en: 'Enter a rating from 1 to 5.', zh: '请填写 1 至 5 分。' },
   ratingOnClose: { en: 'Enter the rating when you close the ticket.', zh: '请在关闭工单时填写满意度。' },
   reopen: { en: 'Reopen the ticket as in progress.', zh: '请将工单重新打开为“处理中”。' },
@@ -53,6 +60,9 @@ export const ticketHints = defineHints('ticket', {
     en: 'Choose another type: only Wardline opens tickets of this one.',
     zh: '该类型的工单只能由系统创建，请选择其他类型。',
   },
-  pastDay: { en: 'Enter a date that is not in the future.', zh: '请填写不晚于今天的日期。' },
+  pastDay: {
+    en: 'Enter a date or time that is not in the future, such as 2027-01-08 09:30.',
+    zh: '请填写不晚于现在的日期或时间，如 2027-01-08 09:30。',
+  },
   ticketNumber: { en: 'Enter a ticket number.', zh: '请输入工单编号。' },
 });

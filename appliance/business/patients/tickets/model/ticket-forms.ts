@@ -58,6 +58,20 @@ interface Entry {
   readonly isRetired?: boolean;
 }
 
+export const PHONE_NOTE = 'phone.note';
+/** A complaint's form has this field too. */
+export const REFERENCE = 'reference';
+/** The fields that Wardline fills on a ticket of any type. */
+export const BUILT_IN_FIELDS = [
+  { id: REFERENCE, names: { zh: '转办单号', en: 'Outside reference' } },
+  { id: PHONE_NOTE, names: { zh: '分机及其他号码', en: 'Extension and other numbers' } },
+] as const;
+
+/** A field may have an ID such as `constructor`, which every object seems to have. */
+export function valueIn(fields: FieldValues, id: string): string {
+  return (Object.hasOwn(fields, id) ? fields[id] : undefined) ?? '';
+}
+
 /** An ID that the list lacks, for example after a restore of older settings, is shown as it is. */
 export function nameIn(list: readonly Entry[], id: string, language: keyof Names): string {
   return list.find((one) => one.id === id)?.names[language] ?? id;
@@ -137,10 +151,13 @@ export function findFormProblems(
   const own = forms.types.find(({ id }) => id === type)?.fields;
   if (own === undefined) return [unlisted('type')];
   const missing = offered(own)
-    .filter(({ id, isRequired }) => isRequired === true && fields !== undefined && !fields[id]?.trim())
+    .filter(
+      ({ id, isRequired }) =>
+        isRequired === true && fields !== undefined && valueIn(fields, id).trim() === '',
+    )
     .map(({ id }) => ({ path: `fields.${id}`, problem: 'is missing', fix: ticketHints.requiredField.en }));
   const wrong = Object.entries(fields ?? {}).flatMap(([id, value]) => {
-    if (value === '' || value === before[id]) return [];
+    if (value === '' || value === before[id] || BUILT_IN_FIELDS.some((one) => one.id === id)) return [];
     const path = `fields.${id}`;
     const field = own.find((one) => one.id === id);
     if (field === undefined) return { path, problem: 'is not a field', fix: ticketHints.foreignField.en };
@@ -162,5 +179,8 @@ export function nameFields(
   language: keyof Names,
 ): readonly (readonly [name: string, value: string])[] {
   const known = [...types.filter(({ id }) => id === type), ...types].flatMap((one) => one.fields);
-  return Object.entries(fields).map(([id, value]) => [nameIn(known, id, language), value]);
+  return Object.entries(fields).map(([id, value]) => [
+    nameIn([...known, ...BUILT_IN_FIELDS], id, language),
+    value,
+  ]);
 }

@@ -8,9 +8,10 @@ export const phoneBookHints = defineHints('phoneBook', {
     zh: '已有同名条目，请修改该条目或换一个名称。',
   },
   otherNames: { en: 'Enter at most 200 characters.', zh: '别名总共不超过 200 个字。' },
+  remark: { en: 'Enter at most 250 characters.', zh: '备注不超过 250 个字。' },
   number: {
-    en: 'Enter one extension or phone number, as an agent would dial it.',
-    zh: '请填写一个分机号或电话号码，与坐席拨打时一致。',
+    en: 'Enter one extension or phone number, as an agent would dial it. Separate two with a slash.',
+    zh: '请填写一个分机号或电话号码，与坐席拨打时一致。两个号码请用斜杠分开。',
   },
   noRoute: {
     en: 'No route leads to this number. Correct it, or add it to the short numbers of the PBX under Trunks.',

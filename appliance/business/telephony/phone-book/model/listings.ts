@@ -13,6 +13,8 @@ export interface Listing {
   readonly hours: string | undefined;
   /** The number that a patient is told. */
   readonly told: string;
+  /** What the patient dials after that number. */
+  readonly toldExtension: string | undefined;
   /** What a caller may be connected to. An outside line is only told, because the hospital would pay for the call. */
   readonly extension: string | undefined;
 }
@@ -54,6 +56,7 @@ export function listPublic(entries: readonly PhoneBookEntry[]): readonly Listing
       keys: keysOf(entry),
       hours: entry.hours,
       told: entry.outsideNumber ?? entry.number,
+      toldExtension: entry.extension,
       extension: mayBeExtension(entry.number) ? entry.number : undefined,
     }));
 }

@@ -1,23 +1,20 @@
 /** Reads opening hours as a hospital writes them in a sheet, and decides whether an office is open. Pure. */
-import { closedUntil, isOpen, type BusinessHours, type OpenHours } from '#cluster/base/business-hours.js';
+import { closedUntil, isOpen, type BusinessHours } from '#cluster/base/business-hours.js';
 import { localTimeOf } from '#cluster/base/calendar.js';
 import { departmentHours, type CalendarEntry } from '#cluster/base/hospital-calendar.js';
+import { lowerText } from '#cluster/base/plain-text.js';
+import { findDailyHours } from '#cluster/base/written-time.js';
 
 const WEEK = [1, 2, 3, 4, 5, 6, 7];
 const DAY = '[一二三四五六日天]';
 const ENGLISH_DAYS = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
 const ENGLISH_DAY = /\b(mon|tue|wed|thu|fri|sat|sun)(?:s?day|nesday|rsday|urday)?\b/g;
-const TOKEN = new RegExp(
-  String.raw`[\s,;、]*(?:周(${DAY})(?:-周?(${DAY}))?|(\d\d?:[0-5]\d)-(\d\d?:[0-5]\d))[\s,;、]*`,
-  'gy',
-);
+const DAYS = new RegExp(`周(${DAY})(?:-周?(${DAY}))?`, 'g');
+const DAY_LIST = new RegExp(String.raw`((?:周${DAY}(?:-周?${DAY})?[\s,:、]*)+)`);
 
 function inOneSpelling(written: string): string {
-  return written
-    .normalize('NFKC')
-    .toLowerCase()
-    .trim()
-    .replaceAll(/ ?(?:[至到~\p{Pd}]|\bto\b) ?/gu, '-')
+  return lowerText(written)
+    .replaceAll(/ ?(?:[至到~-]|\bto\b) ?/g, '-')
     .replaceAll('星期', '周')
     .replaceAll(ENGLISH_DAY, (_, day: string) => `周${DAY.charAt(ENGLISH_DAYS.indexOf(day) + 1)}`)
     .replaceAll(/工作日|weekdays/g, '周一-五')
@@ -27,36 +24,23 @@ function inOneSpelling(written: string): string {
     .replace(/^00:00-24:00$/, '周一-日 $&');
 }
 
-/** 2:00 probably means the afternoon, and 8:00-5:00 is hardly a night shift, so neither is read. */
-function findInterval(first: string, last: string): OpenHours | undefined {
-  const [from, to] = [first.padStart(5, '0'), last.padStart(5, '0')];
-  return !/^[1-5]:/.test(first) && from < to && to <= '24:00' ? { from, to } : undefined;
-}
-
 /**
  * Reads groups of days, each followed by its intervals: `周一至周五 8:00-12:00 14:00-17:30；周六 8:00-12:00`.
  * @returns Undefined unless every character is understood.
  */
 export function findWeeklyHours(written: string): BusinessHours['weekly'] | undefined {
-  const text = inOneSpelling(written);
-  const tokens = [...text.matchAll(TOKEN)];
-  if (tokens.map(([whole]) => whole).join('') !== text) return undefined;
+  const [before, ...parts] = inOneSpelling(written).split(DAY_LIST);
+  if (before !== '') return undefined;
   const weekly: BusinessHours['weekly'][number][] = [];
-  let days: readonly number[] = [];
-  let hasInterval = false;
-  for (const [, firstDay, lastDay = firstDay, from = '', to = ''] of tokens) {
-    if (firstDay === undefined) {
-      const interval = findInterval(from, to);
-      if (interval === undefined || days.length === 0) return undefined;
-      weekly.push({ days, ...interval });
-    } else {
-      const [first = 0, last = 0] = [firstDay, lastDay].map((day = '') => Math.min(DAY.indexOf(day), 7));
-      if (last < first) return undefined;
-      days = [...(hasInterval ? [] : days), ...WEEK.slice(first - 1, last)];
-    }
-    hasInterval = firstDay === undefined;
+  for (let at = 0; at < parts.length; at += 2) {
+    const ranges = Array.from(parts[at]?.matchAll(DAYS) ?? [], ([, first = '', last = first]) =>
+      WEEK.slice(Math.min(DAY.indexOf(first), WEEK.length) - 1, DAY.indexOf(last)),
+    );
+    const hours = findDailyHours(parts[at + 1] ?? '') ?? [];
+    if (hours.length === 0 || ranges.some((days) => days.length === 0)) return undefined;
+    weekly.push(...hours.map((period) => ({ days: ranges.flat(), ...period })));
   }
-  return hasInterval ? weekly : undefined;
+  return weekly.length > 0 ? weekly : undefined;
 }
 
 export type Opening =

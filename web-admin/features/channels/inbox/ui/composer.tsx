@@ -2,6 +2,7 @@
 import { Input, type GetRef } from 'antd';
 import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import type { CannedReply, ConversationSummary } from '#appliance/business/channels/inbox/schemas.ts';
+import { lowerText } from '#cluster/base/plain-text.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
@@ -13,11 +14,11 @@ const SEARCH = /^[/、](.*)$/;
 
 function useCannedReplies(departmentId: string | null, typed: string): readonly CannedReply[] | undefined {
   const { data } = useApi('GET /api/canned-replies');
-  const wanted = SEARCH.exec(typed)?.[1]?.trim().toLowerCase();
+  const wanted = SEARCH.exec(lowerText(typed))?.[1]?.trim();
   if (wanted === undefined) return undefined;
   return [departmentId, '']
     .flatMap((id) => data?.sets.find((set) => set.departmentId === id)?.replies ?? [])
-    .filter(({ title, text }) => `${title} ${text}`.toLowerCase().includes(wanted));
+    .filter(({ title, text }) => lowerText(`${title} ${text}`).includes(wanted));
 }
 
 interface ComposerProps {

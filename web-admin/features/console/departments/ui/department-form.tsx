@@ -1,6 +1,7 @@
 /** The dialog for a department's name, opening hours and recording policy. */
-import { Form, Input, Select } from 'antd';
+import { Form, Select } from 'antd';
 import type { ReactNode } from 'react';
+import { findDailyHours } from '#cluster/base/written-time.ts';
 import type { Routing } from '#cluster/schema/routing.ts';
 import { CheckboxField, Field, SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame, withoutBlanks } from '#web-admin/ui/form-frame.tsx';
@@ -8,7 +9,7 @@ import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
-import { readTimes, timesText, type Row } from '../../../telephony/routing/model/edit-routing.ts';
+import { timesText, type Row } from '../../../telephony/routing/model/edit-routing.ts';
 import { dayOptions, TimesField } from '../../../telephony/routing/ui/hours.tsx';
 
 export type Department = Row<'departments'>;
@@ -39,7 +40,7 @@ function toDepartment(values: Values, before: Department | undefined): Departmen
   const { isAlways, ignoresCalendar = false, weekly = [], names, ...rest } = withoutBlanks(values);
   const hours = {
     weekly: weekly.flatMap(({ days, times }) =>
-      (readTimes(times) ?? []).map((time) => ({ days: days.toSorted((a, b) => a - b), ...time })),
+      (findDailyHours(times) ?? []).map((time) => ({ days: days.toSorted((a, b) => a - b), ...time })),
     ),
     exceptions: before?.hours?.exceptions ?? [],
     ...(ignoresCalendar && { ignoresCalendar }),
@@ -122,14 +123,12 @@ export function DepartmentForm(props: {
           placeholder={t('voicemail.off')}
           options={codeOptions(t, 'voicemailMode', ['afterHours', 'overflow', 'both'])}
         />
-        <Field
+        <TextField
           name="onCallNumber"
           label={t('rule.onCallNumber')}
           extra={t('rule.onCallNumberHelp')}
-          normalize={(text: string) => text.replaceAll(/[\s-]/g, '')}
-        >
-          <Input maxLength={21} inputMode="tel" />
-        </Field>
+          inputMode="tel"
+        />
         <SelectField
           name={['recording', 'mode']}
           label={t('rule.recording')}

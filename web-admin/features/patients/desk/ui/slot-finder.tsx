@@ -79,16 +79,16 @@ function useNamedClinics(words: string, moved: Visit | undefined): readonly Clin
 }
 
 /** Words that name no clinic are read as a complaint. A moved appointment keeps its department. */
-function useSearch(typed: string, moved: Visit | undefined) {
+function useSearch(typed: string, moved: Visit | undefined, campuses: readonly string[]) {
   const { date } = useTranslator();
-  const { words, day } = parseSearch(typed, date(nodeNowMs()));
+  const { words, day, campus } = parseSearch(typed, date(nodeNowMs()), campuses);
   const named = useNamedClinics(words, moved);
   const mayGuide = named.length === 0 && moved === undefined;
   const [byPatient, byAgent] = [useContext(Suggested), useSuggestion(mayGuide ? words : '')];
   const { offers = [], day: suggestedDay } =
     (mayGuide ? (words === '' ? byPatient : byAgent) : undefined) ?? {};
   const guided = offers.flatMap(({ clinics }) => clinics).map((department): Clinic => ({ department }));
-  return { words, day: day ?? suggestedDay, clinics: [...named, ...guided].slice(0, CLINICS_SHOWN) };
+  return { words, campus, day: day ?? suggestedDay, clinics: [...named, ...guided].slice(0, CLINICS_SHOWN) };
 }
 
 /** What the agent has changed with the keys or the mouse since the last typed character. */
@@ -109,9 +109,11 @@ export function SlotFinder(props: SlotFinderProps): ReactNode {
   const box = useRef<InputRef>(null);
   const [typed, setTyped] = useFirstField();
   const [choice, setChoice] = useState<Choice>({});
-  const [campus, setCampus] = useState('');
+  const [chosenCampus, setCampus] = useState('');
+  // The choice must stay while the next answer is on its way.
+  const [campuses, setCampuses] = useState<readonly string[]>([]);
   const startOf = (day: string): number => periodOf([day, day], zone).from;
-  const { words, day, clinics } = useSearch(typed, moved);
+  const { words, day, clinics, campus = chosenCampus } = useSearch(typed, moved, campuses);
   const { clinic = clinics[0], fromWallMs = day === undefined ? undefined : startOf(day), page = 1 } = choice;
   const isChosen = (one: Clinic): boolean =>
     one.department.code === clinic?.department.code && one.doctor === clinic.doctor;
@@ -133,8 +135,6 @@ export function SlotFinder(props: SlotFinderProps): ReactNode {
   const found = hasNoClinic ? [] : (query.data?.slots ?? []);
   const slots = inWeekOrder(found, date);
   const { doctorCount = 0, pageSize = 0, stoppedWallMs, isPartial = false } = query.data?.week ?? {};
-  // The choice must stay while the next answer is on its way.
-  const [campuses, setCampuses] = useState<readonly string[]>([]);
   if (query.data?.week && query.data.week.campuses.join() !== campuses.join())
     setCampuses(query.data.week.campuses);
   const earliest = found.find(({ closed }) => closed === undefined);
@@ -210,6 +210,7 @@ export function SlotFinder(props: SlotFinderProps): ReactNode {
             size="small"
             aria-label={t('campus.campus')}
             value={campus}
+            disabled={campus !== chosenCampus}
             options={[{ value: '', label: t('campus.all') }, ...campuses]}
             onChange={(value) => {
               setCampus(value);

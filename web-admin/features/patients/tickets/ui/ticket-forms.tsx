@@ -9,7 +9,7 @@ import {
 import type { TicketView } from '#appliance/business/patients/tickets/schemas.ts';
 import { TICKET_PRIORITIES } from '#cluster/schema/tickets.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
-import { Field, RadioField, SelectField, TextAreaField } from '#web-admin/ui/fields.tsx';
+import { Field, RadioField, SelectField, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
@@ -85,13 +85,13 @@ function TicketFields(props: {
           label={t('ticketField.priority')}
           options={codeOptions(t, 'ticketPriority', TICKET_PRIORITIES)}
         />
-        <Field
+        <TextField
           name="phone"
           label={t('ticketField.phone')}
-          normalize={(text: string) => text.replaceAll(/[\s-]/g, '')}
-        >
-          <Input autoComplete="off" inputMode="tel" placeholder={phoneHint ?? ''} />
-        </Field>
+          autoComplete="off"
+          inputMode="tel"
+          placeholder={phoneHint ?? ''}
+        />
         <DepartmentField name="department" {...(onDepartment && { onChange: onDepartment })} />
         <AssigneeField department={department} />
         <DepartmentField name="owner" none={t('tickets.noOwner')} />

@@ -1,6 +1,8 @@
 /** A searchable list of departments, colleagues and the phone book with their presence, which also accepts a number. */
 import { Input } from 'antd';
 import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { lowerText } from '#cluster/base/plain-text.ts';
+import { findPlainPhone } from '#cluster/base/written-phones.ts';
 import type { PhoneDestination } from '#cluster/contracts/phone-control.ts';
 import { codeText, useI18n } from '#web-admin/ui/i18n.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
@@ -78,16 +80,37 @@ function useFound(typed: string, hasDepartments: boolean): readonly Entry[] {
   const pinyin = usePinyin().data?.match;
   const offices = usePhoneBook(typed)
     .found.slice(0, SHOWN_MAX)
-    .map(({ name, names, context, otherNames, number, hours, state }): Entry => ({
-      key: `office ${name}`,
-      to: { number },
-      name,
-      names: [...names, ...context],
-      detail: [number, state === 'closed' ? hours : otherNames].filter(Boolean).join(' · '),
-      presence: state === 'unknown' ? '' : t(`officeState.${state}`),
-      tone: OFFICE_TONES[state],
-      isOneClick: state !== 'closed',
-    }));
+    .map(
+      ({
+        name,
+        names,
+        context,
+        otherNames,
+        number,
+        outsideNumber,
+        extension,
+        remark,
+        hours,
+        state,
+      }): Entry => ({
+        key: `office ${name}`,
+        to: { number },
+        name,
+        names: [...names, ...context],
+        detail: [
+          number,
+          outsideNumber && `${t('phoneBook.outsideNumber')} ${outsideNumber}`,
+          extension && `${t('phoneBook.extension')} ${extension}`,
+          remark,
+          state === 'closed' ? hours : otherNames,
+        ]
+          .filter(Boolean)
+          .join(' · '),
+        presence: state === 'unknown' ? '' : t(`officeState.${state}`),
+        tone: OFFICE_TONES[state],
+        isOneClick: state !== 'closed',
+      }),
+    );
   const all = [...useEntries(hasDepartments), ...offices];
   const searchable = all.map((entry) => ({ names: [entry.name], context: [entry.detail], ...entry }));
   return typed === '' ? all : rank(searchable, typed, pinyin);
@@ -112,8 +135,8 @@ export function DirectoryPicker(props: DirectoryPickerProps): ReactNode {
   const [text, setText] = useState('');
   // Presence changes reorder the list, so the selection is kept by key.
   const [selectedKey, setSelectedKey] = useState<string>();
-  const wanted = text.trim().toLowerCase();
-  const number = wanted.replaceAll(/[\s()-]/g, '');
+  const wanted = lowerText(text);
+  const number = findPlainPhone(wanted) ?? '';
   const found = useFound(wanted, hasDepartments);
   const exact = found.find(({ to }) => 'number' in to && to.number === number);
   const typed: Entry = {
@@ -124,7 +147,7 @@ export function DirectoryPicker(props: DirectoryPickerProps): ReactNode {
     presence: '',
     tone: 'unknown',
   };
-  const first = /^\+?\d{3,20}$/.test(number) ? [exact ?? typed] : [];
+  const first = number === '' ? [] : [exact ?? typed];
   const entries = [...first, ...found.filter((one) => !first.includes(one))].slice(0, SHOWN_MAX);
   // Nothing is selected at first, so that a stray Enter sends the caller nowhere.
   const at =

@@ -9,7 +9,8 @@ import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
-import { readTimes, timesText } from '../../routing/model/edit-routing.ts';
+import { findDailyHours } from '#cluster/base/written-time.ts';
+import { timesText } from '../../routing/model/edit-routing.ts';
 import { dayOptions, departmentNames, TimesField } from '../../routing/ui/hours.tsx';
 import { listAffected, putEntries, type Entry, type WithCalendar } from '../model/edit-calendar.ts';
 import { entriesOfNotice, type HolidayNotice } from '#cluster/base/national-holidays.ts';
@@ -51,7 +52,7 @@ function scopeOf({ scope, departmentIds = [] }: Scope): Pick<Entry, 'departmentI
 
 function entryOf(values: Values): Entry {
   const { name = '', kind, first, last, times = '', weekday = 1 } = values;
-  const hours = [...(readTimes(times) ?? [])];
+  const hours = [...(findDailyHours(times) ?? [])];
   return {
     ...(name.trim() !== '' && { name: name.trim() }),
     kind,

@@ -43,6 +43,8 @@ export function EntryButton(props: {
           <TextField name="hours" label={t('phoneBook.hours')} />
           <CheckboxField name="isPublic" label={t('phoneBook.isPublic')} />
           <TextField name="outsideNumber" label={t('phoneBook.outsideNumber')} inputMode="tel" />
+          <TextField name="extension" label={t('phoneBook.extension')} maxLength={6} />
+          <TextField name="remark" label={t('phoneBook.remark')} />
         </FormFrame>
       )}
     </DialogButton>

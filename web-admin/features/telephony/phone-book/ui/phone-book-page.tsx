@@ -59,6 +59,8 @@ export default function PhoneBookPage(): ReactNode {
               column(t('common.number'), (one) => phone(one.number)),
               column(t('phoneBook.isPublic'), ({ isPublic }) => isPublic && '✓'),
               column(t('phoneBook.outsideNumber'), 'outsideNumber'),
+              column(t('phoneBook.extension'), 'extension'),
+              column(t('phoneBook.remark'), 'remark'),
               column(t('phoneBook.hours'), 'hours'),
               column(t('common.state'), ({ state }) => state !== 'unknown' && t(`officeState.${state}`)),
               column(t('common.actions'), renderActions, { hidden: !mayEdit }),

@@ -15,7 +15,7 @@ export function usePhoneBook(typed: string) {
     const searchable = (entries ?? []).map((entry) => ({
       ...entry,
       names: [entry.name, entry.number],
-      context: [entry.otherNames ?? ''],
+      context: [entry.otherNames ?? '', entry.outsideNumber ?? '', entry.remark ?? ''],
     }));
     return typed === '' ? searchable : rank(searchable, typed, pinyin);
   }, [entries, typed, pinyin]);

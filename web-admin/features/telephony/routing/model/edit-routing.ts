@@ -146,29 +146,6 @@ export function problemsAfter(
   });
 }
 
-const TIMES = /^(([01]\d|2[0-3]):[0-5]\d)-(([01]\d|2[0-3]):[0-5]\d|24:00)$/;
-
-/**
- * Parses opening hours such as `08:00-12:00, 14:00-17:30`. Empty text means closed.
- * @returns Undefined if a range is malformed or does not end after it starts.
- */
-export function readTimes(text: string): Times | undefined {
-  const parts = text
-    .split(/[,，、]/)
-    .map((part) =>
-      part
-        .replaceAll(/\s/g, '')
-        .replaceAll('：', ':')
-        .replace(/[–—~至]/, '-'),
-    )
-    .filter((part) => part !== '');
-  const times = parts.map((part) => {
-    const [, from = '', , to = ''] = TIMES.exec(part) ?? [];
-    return { from, to };
-  });
-  return times.every(({ from, to }) => from !== '' && from < to) ? times : undefined;
-}
-
 export function timesText(times: Times): string {
   return times.map(({ from, to }) => `${from}-${to}`).join(', ');
 }

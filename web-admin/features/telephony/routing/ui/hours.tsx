@@ -1,9 +1,9 @@
 /** What the pages of the departments and the calendar share. */
 import type { ReactNode } from 'react';
+import { findDailyHours } from '#cluster/base/written-time.ts';
 import type { Routing } from '#cluster/schema/routing.ts';
 import { TextField } from '#web-admin/ui/fields.tsx';
 import { codeText, useTexts, type I18n, type Texts } from '#web-admin/ui/i18n.tsx';
-import { readTimes } from '../model/edit-routing.ts';
 
 export function dayOptions(t: Texts): { value: number; label: string }[] {
   return [1, 2, 3, 4, 5, 6, 7].map((value) => ({ value, label: codeText(t, 'day', String(value)) }));
@@ -29,7 +29,7 @@ export function TimesField(props: {
   const { name, label, isNeeded = false } = props;
   const t = useTexts();
   const validator = (_: unknown, text = ''): Promise<void> => {
-    const times = readTimes(text);
+    const times = findDailyHours(text);
     const isWrong = times === undefined || (isNeeded && times.length === 0);
     return isWrong ? Promise.reject(new Error(t('rule.timesHelp'))) : Promise.resolve();
   };

@@ -65,6 +65,15 @@ const MANY = Array.from({ length: 10 }, (_, at) => ({
 }));
 
 cases('the assistant as the switchboard', talk, [
+  [
+    'tells a number and its extension apart',
+    {
+      said: ['病案室电话是多少'],
+      isChat: true,
+      entries: [{ name: '病案室', number: '01065123456', extension: '801', isPublic: true }],
+    },
+    '病案室的电话是01065123456。病案室的院内分机是801。',
+  ],
   ['connects a public ward', { said: ['帮我转骨科护士站'] }, '正在为您转接骨科病区。<agent>6102'],
   [
     'connects in English',

@@ -7,9 +7,7 @@ import {
   problemsAfter,
   putRow,
   readRouting,
-  readTimes,
   removeRow,
-  timesText,
   withEmergencyKey,
 } from '#web-admin/features/telephony/routing/model/edit-routing.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
@@ -82,23 +80,5 @@ spec('pasted routing JSON', (it) => {
     assert.equal(readRouting(routing), routing);
     for (const bad of [null, 7, [], 'text', { numbers: 5 }, { dtmf: [1] }])
       assert.is(readRouting(bad), undefined);
-  });
-});
-
-spec('opening hours text', (it) => {
-  it('is parsed in common formats, including Chinese punctuation', () => {
-    const times = [
-      { from: '08:00', to: '12:00' },
-      { from: '14:00', to: '24:00' },
-    ];
-    assert.equal(readTimes('08:00-12:00, 14:00-24:00'), times);
-    assert.equal(readTimes('08：00至12：00，14:00 – 24:00'), times);
-    assert.equal(readTimes(timesText(times)), times);
-    assert.equal(readTimes(' '), []);
-  });
-
-  it('is rejected if a range is reversed or malformed', () => {
-    for (const text of ['12:00-08:00', '8:00-12:00', '08:00', '08:00-25:00', 'closed'])
-      assert.is(readTimes(text), undefined, text);
   });
 });
