@@ -159,8 +159,10 @@ export async function importTickets(
     async plan(rows, report) {
       const lines = new Map<string, number>();
       return (await read(rows)).map(({ line, ticket, columnOf, known }) => {
-        const first = lines.getOrInsert(known?.row.ticket_id ?? ticket.ticketId, line);
-        if (first !== line) report(line, 'reference', fillHint(importHints.repeatedCell, { line: first }));
+        const id = known?.row.ticket_id ?? ticket.ticketId;
+        const first = lines.get(id);
+        if (first === undefined) lines.set(id, line);
+        else report(line, 'reference', fillHint(importHints.repeatedCell, { line: first }));
         if (known !== undefined) {
           if (Object.keys(known.change).length === 0) return 'unchanged';
           if (known.row.status === 'closed' || decideAccess(actor, known.row) !== 'manage')
