@@ -15,6 +15,7 @@ export const PANEL_METHODS = {
     'followUpCall',
     'verifyFollowUpCall',
     'answerFollowUpCall',
+    'followUpNumber',
     'sendConsent',
     'changeConsent',
   ],

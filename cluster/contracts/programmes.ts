@@ -64,10 +64,20 @@ export interface FollowUpTask {
   readonly question?: Question;
 }
 
-/** `unchanged`: the patient is enrolled already, or is not in the sample. The others say why the patient cannot be enrolled. */
+/** The verdicts for which a row of a list is left out, although nothing is wrong with it. */
+export const LIST_SKIPS = [
+  'enrolled',
+  'notSampled',
+  'optedOut',
+  'reportedDead',
+  'wrongNumber',
+  'superseded',
+] as const;
+
+/** The verdicts after `LIST_SKIPS` are for rows that must be corrected or removed. */
 export type ListVerdict =
   | 'add'
-  | 'unchanged'
+  | (typeof LIST_SKIPS)[number]
   | 'unknown'
   | 'deceased'
   | 'declined'
@@ -82,6 +92,8 @@ export const FOLLOW_UP_CONTRACT = {
     readonly isVerified: boolean;
     readonly patientRef: string;
   }>(),
+  /** Returns the number that the agent must have reached before an answer is saved. */
+  followUpNumber: method({ ...LIST_AGENT, id }).returns<{ readonly number: string }>(),
   /** @param value As in `Answer`. */
   answerFollowUpCall: method({ ...LIST_AGENT, id, questionId: id, value: string }).returns<Done>(),
   /** Returns a verdict for each row, and the refs of the patients whom it has enrolled. Safe to repeat. */
@@ -89,6 +101,7 @@ export const FOLLOW_UP_CONTRACT = {
     planId: id,
     rows: array(object({ patientId: text(256), name: text(256) })),
     isDryRun: boolean,
+    isSampled: boolean,
   }).returns<{
     readonly verdicts: readonly ListVerdict[];
     readonly refs: readonly string[];

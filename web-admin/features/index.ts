@@ -73,7 +73,6 @@ export { chat } from './channels/chat/feature.js';
 export { inbox } from './channels/inbox/feature.js';
 export { campaigns } from './channels/campaigns/feature.js';
 export { clinicCancellations } from './channels/clinic-cancellations/feature.js';
-export { surveys } from './channels/surveys/feature.js';
 export { programmes } from './channels/programmes/feature.js';
 export { surge } from './channels/surge/feature.js';
 

@@ -7,7 +7,7 @@ import { buffer } from 'node:stream/consumers';
 import Type, { type Static, type TObject, type TSchema } from 'typebox';
 import { frozen, strict, text } from '#appliance/business/base/schemas.js';
 import { requestHints } from '#cluster/base/request-hints.js';
-import { fillHint, splitHint } from '#cluster/base/text-table.js';
+import { fillHint, splitHint, withoutHintKeys } from '#cluster/base/text-table.js';
 import { importHints } from '#cluster/tabular/hints.js';
 import {
   decideLayout,
@@ -75,6 +75,7 @@ const ImportPreview = frozen(
         line: integer,
         action: Type.Enum(['add', 'change', 'unchanged', 'invalid']),
         cells: Type.Array(string),
+        reason: Type.Optional(Type.String({ description: 'Why an `unchanged` row is left out.' })),
       }),
     ),
     problems: Type.Array(Type.Object({ line: integer, field: string, value: string, fix: string, hint })),
@@ -91,13 +92,15 @@ export interface ImportResponse<Result> {
 }
 
 type Action = 'add' | 'change' | 'unchanged';
+/** `skipped` is `unchanged` with a reason, which the preview shows. */
+type Planned = Action | { readonly skipped: Readonly<Record<'en' | 'zh', string>> };
 
 interface Importer<S extends TObject, Result> extends ListFormat<S> {
   /** Compares the rows with what exists, and changes nothing. Returns an action for each row. */
   readonly plan: (
     rows: readonly ImportRow<Static<S>>[],
     report: ReportProblem,
-  ) => readonly Action[] | Promise<readonly Action[]>;
+  ) => readonly Planned[] | Promise<readonly Planned[]>;
   /** Saves and audits the rows that are not `unchanged`. */
   readonly apply: (rows: readonly (ImportRow<Static<S>> & { readonly action: Action })[]) => Promise<Result>;
 }
@@ -165,9 +168,14 @@ async function check<S extends TObject>(layout: Layout, importer: Importer<S, un
   const badLines = new Set(problems.map(({ line }) => line));
   return {
     problems: mergeMissingColumns(problems, layout, rows.length).sort((a, b) => a.line - b.line),
-    planned: rows.flatMap((row, at) =>
-      badLines.has(row.line) ? [] : { ...row, action: actions[at] ?? 'add' },
-    ),
+    planned: rows.flatMap((row, at) => {
+      const action = actions[at] ?? 'add';
+      if (badLines.has(row.line)) return [];
+      return {
+        ...row,
+        ...(typeof action === 'string' ? { action } : { action: 'unchanged' as const, ...action }),
+      };
+    }),
   };
 }
 
@@ -202,6 +210,13 @@ export async function runImport<S extends TObject, Result>(
     cell !== '' && secrets.includes(field) ? '••••••' : cell.slice(0, SHOWN.characters);
   const cellsOf = new Map(entries.map(({ line, cells }) => [line, cells]));
   const actions = new Map(planned.map(({ line, action }) => [line, action]));
+  const reasons = new Map(
+    planned.flatMap((row) =>
+      'skipped' in row
+        ? [[row.line, { reason: withoutHintKeys(row.skipped[call.body.language ?? 'en']) }] as const]
+        : [],
+    ),
+  );
   const count = (wanted: Action): number => planned.filter(({ action }) => action === wanted).length;
   const preview: ImportPreview = {
     ...(await describeFields(call, importer)),
@@ -218,6 +233,7 @@ export async function runImport<S extends TObject, Result>(
     rows: entries.slice(0, SHOWN.rows).map(({ line, cells }) => ({
       line,
       action: actions.get(line) ?? 'invalid',
+      ...reasons.get(line),
       cells: columns.map((field, at) => show(field, cells[at])),
     })),
     problems: problems.slice(0, SHOWN.problems).map(({ line, field, fix }) => ({

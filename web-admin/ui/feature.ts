@@ -17,6 +17,8 @@ export interface UiFeature {
   readonly outcomeCharts?: readonly OutcomeChart[];
   /** Keyed like the hook `taskSources`. */
   readonly taskKinds?: Readonly<Record<string, TaskKind>>;
+  /** Texts that the feature stores in both languages, such as the subjects of its tickets. Each has its Chinese part first. */
+  readonly storedTexts?: readonly string[];
   /** Notices above every page. */
   readonly strips?: readonly ComponentType<FrameProps>[];
   readonly approvals?: ApprovalRules;

@@ -50,7 +50,6 @@ export { publicAddress } from '../features/channels/public-address/ui/feature.ts
 export { chat } from '../features/channels/chat/ui/feature.ts';
 export { inbox } from '../features/channels/inbox/ui/feature.ts';
 export { campaigns } from '../features/channels/campaigns/ui/feature.ts';
-export { surveys } from '../features/channels/surveys/ui/feature.ts';
 export { programmes } from '../features/channels/programmes/ui/feature.ts';
 export { surge } from '../features/channels/surge/ui/feature.ts';
 

@@ -18,6 +18,8 @@ export const IMPORT_TIMEOUT_MS = 180_000;
 interface ImportProps<Result> {
   readonly title: string;
   readonly help?: string;
+  /** Controls that are shown beside the choice of the file. */
+  readonly options?: ReactNode;
   readonly send: (body: ImportRequest) => Promise<ImportResponse<Result>>;
   readonly onImported?: (result: Result) => unknown;
   readonly renderResult?: (result: Result) => ReactNode;
@@ -143,6 +145,7 @@ export function ImportDialog<Result>(props: ImportProps<Result> & { readonly clo
         </Button>
         <span>{name}</span>
         {previewProps && <SheetChoice {...previewProps} />}
+        {props.options}
       </Flex>
       {notice}
       {refusal !== undefined && <Notice type="error" title={refusal} />}

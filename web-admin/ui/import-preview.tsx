@@ -154,8 +154,8 @@ export function Preview({ preview, isBusy, remap }: PreviewProps): ReactNode {
         scroll={{ x: 'max-content' }}
         columns={[
           column(t('common.line'), ({ line }) => String(line)),
-          column(t('common.action'), ({ action }) => (
-            <Tag color={COLORS[action]}>{t(`importAction.${action}`)}</Tag>
+          column(t('common.action'), ({ action, reason }) => (
+            <Tag color={COLORS[action]}>{reason ?? t(`importAction.${action}`)}</Tag>
           )),
           ...filled.map(({ at, field, name }) =>
             column<Row>(

@@ -23,6 +23,7 @@ function combine(features: readonly UiFeature[]) {
       .flatMap(({ outcomeCharts = [] }) => outcomeCharts)
       .sort((a, b) => a.position - b.position),
     taskKinds: Object.fromEntries(features.flatMap(({ taskKinds = {} }) => Object.entries(taskKinds))),
+    storedTexts: features.flatMap(({ storedTexts = [] }) => storedTexts),
     strips: features.flatMap(({ strips = [] }) => strips),
     screens: {
       gate: getScreen(features, 'gate'),

@@ -32,3 +32,12 @@ export async function readNumberPlan(store: Store): Promise<NumberPlan | undefin
   await source.load();
   return source.current;
 }
+
+/** Reads the replica. Returns an empty string until the hospital has entered its name. */
+export async function readHospitalName(store: Store, language: 'zh' | 'en'): Promise<string> {
+  const [row] = await store.readReplica([
+    `SELECT json ->> ('$.config.hospital.' || ?) AS name /* string | null */ FROM config_versions WHERE kind = 'settings' AND is_active = 1`,
+    language,
+  ]);
+  return row?.name ?? '';
+}

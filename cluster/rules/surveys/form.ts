@@ -9,6 +9,8 @@ export type SurveyPage =
   | { readonly state: 'thanks' | 'used' | 'closed' | 'unavailable' };
 
 export interface FormRequest {
+  /** An outside service does not know it. */
+  readonly hospital?: string;
   /** The value of the query parameter `lang`, or else of the header Accept-Language. */
   readonly language: string | undefined;
   /** The submitted values, which an incomplete form shows again. */
@@ -95,7 +97,8 @@ function renderContent(page: SurveyPage, language: Language, values: readonly st
 export function renderSurveyPage(page: SurveyPage, request: FormRequest): FormResponse {
   const language = request.language?.startsWith('en') === true ? 'en' : 'zh';
   const words = TEXTS[language];
-  const content = `<h1>${words.title}</h1>${renderContent(page, language, request.values)}`;
+  const title = [escapeHtml(request.hospital ?? ''), words.title].filter(Boolean).join(' · ');
+  const content = `<h1>${title}</h1>${renderContent(page, language, request.values)}`;
   return { status: STATUSES[page.state], html: renderFrame(language, words, content, { style: STYLE }) };
 }
 

@@ -18,6 +18,10 @@ const KEPT_DAYS = 400;
 const queueTally = (contacts: string): string =>
   `INSERT INTO follow_up_untallied SELECT id FROM follow_up_contacts WHERE ${contacts} AND answer_count > 0 ON CONFLICT DO NOTHING`;
 
+const queueFigures = (ids: string): string => `INSERT INTO programme_untallied ${ids} ON CONFLICT DO NOTHING`;
+const answeredContacts = (condition: string): string =>
+  `SELECT id FROM follow_up_contacts WHERE ${condition} AND answer_count > 0`;
+
 export const FOLLOW_UP_TABLES = defineTables({
   baseline: [
     // `draft` is the plan as it was last saved. It enrols only while `enrols_since_wall_ms` is set.
@@ -178,6 +182,46 @@ export const FOLLOW_UP_TABLES = defineTables({
   ${queueCheck('patient', 'NEW.patient_ref', 'NEW.wall_ms + NEW.is_withdrawn')}`,
       ),
     ],
+    // Release 1.4 counts in `follow_up_figures` until the last node has switched, and again after a rollback.
+    80: [
+      // Each answer other than free text, of every programme. It names no patient: `response` is a keyed hash, and `wall_ms`
+      // the start of a day. `worth` is what an average counts. A party that the HIS names is written as `ID^name`.
+      `CREATE TABLE programme_figures (
+  programme_id TEXT NOT NULL,
+  series TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  response TEXT NOT NULL,
+  value REAL NOT NULL,
+  worth REAL NOT NULL,
+  department TEXT,
+  ward TEXT,
+  doctor TEXT,
+  agent TEXT,
+  PRIMARY KEY (programme_id, series, wall_ms, response)) WITHOUT ROWID`,
+      // The contacts and survey responses whose figures are out of date.
+      'CREATE TABLE programme_untallied (contact_id TEXT NOT NULL PRIMARY KEY)',
+      'CREATE INDEX programme_figures_time ON programme_figures (wall_ms)',
+      'CREATE INDEX follow_up_figures_response ON follow_up_figures (response)',
+      'CREATE INDEX follow_up_versions_plan ON follow_up_versions (plan_id, version)',
+      // The version whose wording the patient has seen. Null until then, and in a row that release 1.4 has written.
+      'ALTER TABLE follow_up_contacts ADD COLUMN asked_version_id TEXT',
+      'ALTER TABLE survey_responses ADD COLUMN asked_version_id TEXT',
+      // How often staff have enrolled the patient again after they had ended the enrolment.
+      'ALTER TABLE follow_up_enrolments ADD COLUMN restarts INTEGER NOT NULL DEFAULT 0',
+      queueFigures(answeredContacts('true')),
+      queueFigures('SELECT contact_id FROM survey_responses WHERE score IS NOT NULL'),
+      `CREATE TRIGGER programme_contact_insert AFTER INSERT ON follow_up_contacts
+  BEGIN ${queueFigures(answeredContacts('id = NEW.id'))}; END`,
+      `CREATE TRIGGER programme_contact_update AFTER UPDATE ON follow_up_contacts
+  WHEN NEW.answer_count <> OLD.answer_count OR NEW.answered_wall_ms IS NOT OLD.answered_wall_ms
+  BEGIN ${queueFigures('VALUES (NEW.id)')}; END`,
+      `CREATE TRIGGER programme_enrolment_insert AFTER INSERT ON follow_up_enrolments
+  BEGIN ${queueFigures(answeredContacts('enrolment_id = NEW.id'))}; END`,
+      `CREATE TRIGGER programme_response_insert AFTER INSERT ON survey_responses WHEN NEW.score IS NOT NULL
+  BEGIN ${queueFigures('VALUES (NEW.contact_id)')}; END`,
+      `CREATE TRIGGER programme_response_update AFTER UPDATE OF answers ON survey_responses
+  BEGIN ${queueFigures('VALUES (NEW.contact_id)')}; END`,
+    ],
   },
   tables: {
     callee_reports: {
@@ -197,9 +241,28 @@ export const FOLLOW_UP_TABLES = defineTables({
       restore: 'never',
       encrypted: [],
     },
-    follow_up_untallied: {
+    programme_figures: {
+      content: 'data',
+      retention: {
+        expire: [{ days: KEPT_DAYS, after: 'wall_ms', key: 'programme_id, series, wall_ms, response' }],
+      },
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+    programme_untallied: {
       content: 'data',
       retention: 'bounded',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+    follow_up_untallied: {
+      content: 'data',
+      retention: {
+        expire: [{ where: 'contact_id NOT IN (SELECT id FROM follow_up_contacts)' }],
+        note: { en: 'With its questionnaire.', zh: '随对应的问卷删除。' },
+      },
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
@@ -241,7 +304,11 @@ export const FOLLOW_UP_TABLES = defineTables({
     follow_up_enrolments: {
       content: 'data',
       retention: { expire: [{ days: KEPT_DAYS, after: 'ends_wall_ms' }] },
-      merge: { order: 218, since: 'changed_wall_ms >= ?', version: ['is_final', 'changed_wall_ms'] },
+      merge: {
+        order: 218,
+        since: 'changed_wall_ms >= ?',
+        version: ['restarts', 'is_final', 'changed_wall_ms'],
+      },
       restore: 'records',
       encrypted: [],
     },

@@ -26,7 +26,8 @@ const COPY_CONTACTS = `INSERT INTO follow_up_contacts
   SELECT key || day, key, day, opens_wall_ms, expires_wall_ms, due_wall_ms + 1 + n % 10 * 86400000, changed_wall_ms
   FROM keyed, (SELECT * FROM follow_up_contacts ORDER BY rowid LIMIT 3)`;
 
-async function measure(context: BenchContext, t: TestContext): Promise<void> {
+/** Enrols 50,000 patients. Only the first 500 are in the patient index. */
+export async function openEnrolled(context: BenchContext, t: TestContext) {
   const { client: store } = await startRqlited(t);
   const scene = await FollowUpScene.open(t, store);
   const { nodes } = scene;
@@ -58,7 +59,12 @@ async function measure(context: BenchContext, t: TestContext): Promise<void> {
   context.log(`${String(PLANS)} follow-up plans`);
   // rqlite takes a snapshot after so many writes, which would otherwise fall into a run.
   await nodes.site.a.clock.sleep(SNAPSHOT_MS);
-  nodes.skipTo(10);
+  return { store, scene, job };
+}
+
+async function measure(context: BenchContext, t: TestContext): Promise<void> {
+  const { store, scene, job } = await openEnrolled(context, t);
+  scene.nodes.skipTo(10);
   for (let run = 1; run <= RUNS; run += 1) {
     const startMs = performance.now();
     await job.run();

@@ -1,6 +1,6 @@
 /** Measures the results page of a satisfaction programme with a year of discharges, through the panel and on rqlited. */
-import { figureKeyOf } from '#appliance/business/channels/programmes/model/figure-key.js';
-import type { Results } from '#appliance/business/channels/programmes/results/schemas.js';
+import { seriesOf } from '#appliance/business/channels/programmes/model/versions.js';
+import type { Results } from '#appliance/business/channels/programmes/schemas.js';
 import { lastDays, periodOf } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { sum } from '#cluster/base/lists.js';
@@ -29,27 +29,27 @@ const ADD_CONTACTS = `INSERT INTO follow_up_contacts
     (id, enrolment_id, day, state, step, channel, answer_count, sealed, proof, opens_wall_ms, expires_wall_ms, changed_wall_ms) ${STAYS}
   SELECT key || '-0', key, 0, iif(answers, 'answered', 'missed'), 2, iif(n % 2, 'link', 'call'), 4 * answers,
     iif(answers, hex(randomblob(150)), NULL), hex(randomblob(70)), wall_ms, wall_ms, wall_ms FROM stays`;
-const ADD_FIGURES = `INSERT INTO follow_up_figures ${STAYS}
+const ADD_FIGURES = `INSERT INTO programme_figures ${STAYS}
   SELECT 'stay', value, wall_ms, stays.key, 5 - n * 7 % 11 % 5, 5 - n * 7 % 11 % 5,
-    printf('K%d^科室', n % 301 / 12), printf('W%d^病区', n % 301 / 7), printf('D%d^医生', n % 301)
+    printf('K%d^科室', n % 301 / 12), printf('W%d^病区', n % 301 / 7), printf('D%d^医生', n % 301), NULL
   FROM stays, json_each(?4) WHERE answers`;
 
 async function measure(context: BenchContext, t: TestContext): Promise<void> {
   const { client: store } = await startRqlited(t);
   const scene = await FollowUpScene.open(t, store);
   await scene.start();
-  // Only the months whose questionnaires have closed are counted.
   const days = lastDays(365, scene.nodes.nowWallMs - 37 * DAY_MS, TIME_ZONE);
-  const keys = SATISFACTION.questions.filter(({ kind }) => kind === 'rating').map(figureKeyOf);
+  const ratings = SATISFACTION.questions.filter(({ kind }) => kind === 'rating');
+  const keys = ratings.map(({ id }) => id);
   for (let first = 0; first < ENROLMENTS; first += PER_WRITE) {
     const range = [first, PER_WRITE, periodOf(days, TIME_ZONE).from];
     await store.execute(
       [
         [ADD_ENROLMENTS, ...range],
         [ADD_CONTACTS, ...range],
-        [ADD_FIGURES, ...range, JSON.stringify(keys)],
+        [ADD_FIGURES, ...range, JSON.stringify(ratings.map((one) => seriesOf(SATISFACTION, one)))],
         ['DELETE FROM follow_up_checks'],
-        ['DELETE FROM follow_up_untallied'],
+        ['DELETE FROM programme_untallied'],
       ],
       DEADLINE_MS,
     );

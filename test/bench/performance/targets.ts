@@ -913,6 +913,13 @@ export const SECTIONS: readonly Section[] = [
       },
       {
         source: 'outreach',
+        metric: 'tasksAfterMapMs',
+        what: 'The task list just after a change of the clinic map, with 50,000 enrolments',
+        unit: 'ms',
+        atMost: { p95: 200 },
+      },
+      {
+        source: 'outreach',
         metric: 'completedShare',
         what: 'Share of synthetic patients who complete a call, with a key when asked',
         atLeast: { median: 0.85 },

@@ -11,6 +11,7 @@ import { openReferenceScene } from '#test/support/browser/reference-scene.js';
 import { setPublicAddress } from '#test/support/browser/set-public-address.js';
 import { openWizardSite, planWizardConfigs } from '#test/support/fakes/wizard-site.js';
 import { approvePending } from '#test/support/panel/approve-pending.js';
+import { exportSheets } from '#test/support/service-month/export-sheets.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const CARRIER = '10.0.0.9';
@@ -90,7 +91,7 @@ spec('programmes on a new site', { deadlineMs: 120_000 }, (it, before) => {
     const settings = scene.page.locator('#delivery');
     await settings.getByLabel('通过短信发送链接').check();
     await ui.choose('短信模板', '随访邀请');
-    await ui.saveWithApproval('/follow-up/settings', approve, settings);
+    await ui.saveWithApproval('/programme-settings', approve, settings);
     await scene.poll();
   });
 
@@ -127,5 +128,63 @@ spec('programmes on a new site', { deadlineMs: 120_000 }, (it, before) => {
     await chooseTemplate(page, '高血压季度随访');
     await ui.see('询问相同的题目：高血压季度随访');
     await scene.shoot('overlap');
+    await page.keyboard.press('Escape');
+    await ui.closed();
+  });
+
+  it('show the answers of an imported list in the results and the export on the same day', async () => {
+    const { page } = scene;
+    await chooseTemplate(page, '门诊满意度');
+    await ui.fill({ 名称: '今日名单' });
+    await ui.choose('低分受理科室', '总机');
+    await ui.choose('何时加入', '名单');
+    for (const key of ['Backspace', '0', 'Enter']) await page.getByLabel('第几天联系').press(key);
+    await ui.submit('保存并启动');
+    await ui.click('导入名单', ui.row('今日名单'));
+    const patients = [10, 11, 12, 13, 14, 15, 16];
+    const rows = patients.map(demoPatient).map(({ id, family, given }) => `${id},${family}${given}`);
+    await page.locator('input[type=file]:enabled').setInputFiles({
+      name: 'b.csv',
+      mimeType: 'text/csv',
+      buffer: Buffer.from(['患者编号,姓名', ...rows].join('\n')),
+    });
+    await ui.click('确认导入');
+    await ui.submit('完成');
+    for (const patient of patients) {
+      const phone = await scene.openLink(await scene.untilSms(patient, 'https://m.hospital.example/f/'));
+      assert.match(await phone.locator('h1').innerText(), '示范医院');
+      await phone.getByLabel(patient === 10 ? '很不满意' : '非常满意').check();
+      await phone.getByRole('button', { name: '继续' }).click();
+      await phone.getByText('沟通和解释').waitFor();
+      await phone.close();
+    }
+    await scene.poll();
+    await page.getByRole('link', { name: '今日名单' }).click();
+    await ui.see('平均 4.43 · 答复数 7');
+    assert.equal(
+      (await exportSheets(ui, '导出 Excel'))
+        .get('分布')!
+        .slice(-2)
+        .map((row) => row.slice(1)),
+      [
+        ['很不满意', '1'],
+        ['非常满意', '6'],
+      ],
+    );
+  });
+
+  it("let a nurse end a patient's follow-up from the task list, and enrol the patient again", async () => {
+    await become('agent', 'tasks');
+    await ui.see(/满意度低分(?! Low)/);
+    await ui.click('随访患者');
+    for (const [action, status] of [
+      ['终止随访', '人工终止'],
+      ['重新加入', '随访中'],
+    ] as const) {
+      await ui.click('详情', ui.row('高血压季度随访'));
+      await ui.click(action);
+      await scene.page.locator('.ant-popconfirm .ant-btn-primary:visible').click();
+      await ui.row('高血压季度随访').getByText(status).waitFor();
+    }
   });
 });

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
 import type { PlanView } from '#appliance/business/channels/programmes/schemas.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import { ChinesePage } from '#test/support/browser/chinese-page.js';
 import { chooseTemplate } from '#test/support/browser/choose-template.js';
 import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
@@ -18,6 +19,7 @@ const PATIENT = { id: 'P100', name: '李弢', birth: '19500517', number: '139111
 
 let scene: FollowUpScene;
 let pages: PagesBrowser;
+let database: StorePort;
 
 const click = (name: string): Promise<void> =>
   pages.page.getByRole('button', { name, exact: true }).last().click();
@@ -33,14 +35,14 @@ async function inspect(name: string): Promise<void> {
 
 async function approve(name: string): Promise<void> {
   const clinician = await scene.user('clinician');
-  const plans = JSON.parse((await clinician('follow-up/plans')).body) as PlanView[];
+  const plans = JSON.parse((await clinician('programmes')).body) as PlanView[];
   const { id, revision } = plans.find(({ draft }) => draft.name === name)!;
-  assert.is((await clinician(`follow-up/plans/${id}/approve`, { revision })).status, 200);
+  assert.is((await clinician(`programmes/${id}/approve`, { revision })).status, 200);
 }
 
 spec('programmes in the panel', { deadlineMs: 200_000 }, (it, before) => {
   before({ deadlineMs: 90_000 }, async (t) => {
-    const { client: database } = await startRqlited(t);
+    ({ client: database } = await startRqlited(t));
     pages = await PagesBrowser.open({
       roles: ['supervisor'],
       departments: ['reception'],
@@ -57,7 +59,7 @@ spec('programmes in the panel', { deadlineMs: 200_000 }, (it, before) => {
   it('lets a supervisor edit and start each template, and correct a list, in Chinese', async () => {
     const { page } = pages;
     const ui = new ChinesePage(page);
-    await pages.goTo('follow-up');
+    await pages.goTo('programmes');
     await pages.setLanguage('zh');
     await page.waitForURL(/#\/programmes$/);
     await ui.click('新建计划');
@@ -113,7 +115,7 @@ spec('programmes in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await ui.click('添加随访患者');
     await ui.fill({ 患者编号: 'P8', 患者姓名: '赵敏' });
     await ui.submit();
-    await ui.row(/高血压.*在组 2 人/).waitFor();
+    await ui.row(/高血压.*随访中 2 人/).waitFor();
     await scene.untilToken(listed);
     await inspect('list.zh-CN');
   });
@@ -161,6 +163,9 @@ spec('programmes in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await click('Verify');
     await page.getByLabel('还在烧').check();
     await inspect('call');
+    await click('Save the answer');
+    await see('Answers are saved only after an answered call.');
+    await database.execute([scene.planAnsweredCall(PATIENT)], 5000);
     await click('Save the answer');
     await see("a nurse's ticket is open");
 

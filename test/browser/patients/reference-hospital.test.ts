@@ -122,7 +122,7 @@ spec('the reference hospital', { deadlineMs: 90_000 }, (it, before) => {
     await ui.see('短信服务商不接受变量中的链接');
     await scene.shoot('link-refused');
     await ui.choose('短信模板', '随访邀请');
-    await ui.saveWithApproval('/follow-up/settings', approve, settings);
+    await ui.saveWithApproval('/programme-settings', approve, settings);
     await scene.workAs('clinician', 'programmes');
     await plan.getByRole('button', { name: /查\s?看/ }).click();
     await ui.click('审核通过');

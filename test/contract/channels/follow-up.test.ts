@@ -61,7 +61,7 @@ async function takeCall(scene: FollowUpScene) {
   const { task } = JSON.parse((await agent('tasks/take', { source: 'followUp' })).body) as { task: TaskView };
   const { id } = task.parts[0]!;
   const read = async () => ({
-    ...(JSON.parse((await agent('follow-up/calls')).body) as { task: FollowUpTask }).task,
+    ...(JSON.parse((await agent('programme-calls')).body) as { task: FollowUpTask }).task,
     listed: (JSON.parse((await agent('tasks')).body) as TaskList).tasks[0]!,
   });
   return {
@@ -71,7 +71,7 @@ async function takeCall(scene: FollowUpScene) {
       agent(
         action === 'call' || action === 'result'
           ? `tasks/${task.id}/${action}`
-          : `follow-up/calls/${id}/${action}`,
+          : `programme-calls/${id}/${action}`,
         body,
       ),
   };
@@ -117,7 +117,7 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     ];
     assert.equal(counts, [1, 1, 1]);
     const [{ id } = { id: '' }] = await scene.listEnrolments();
-    const { body } = await (await scene.user('clinician'))(`follow-up/enrolments/${id}?language=en`);
+    const { body } = await (await scene.user('clinician'))(`enrolments/${id}?language=en`);
     const [{ ticketId }] = JSON.parse(body) as [{ ticketId: string }];
     assert.match(body, '"writeState":"done"');
     assert.match((await (await scene.user('agent'))(`tickets/${ticketId}`)).body, '比出院时加重');
@@ -191,6 +191,7 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
 
     scene.nodes.skip(8 * HOUR_MS);
     const { read, post } = await takeCall(scene);
+    await store.execute([scene.planAnsweredCall(WANG)], 5000);
     await post('verify', { digits: WANG.birth });
     assert.is((await read()).question?.id, 'weight');
     assert.is((await post('answer', { questionId: 'weight', value: '9' })).status, 400);
@@ -240,6 +241,7 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     await scene.approve({ channels: ['agent'] });
     await scene.sendAdt('A03', LI);
     const { read, post } = await takeCall(scene);
+    await store.execute([scene.planAnsweredCall(LI)], 5000);
     await post('verify', { digits: LI.birth });
     await post('answer', { questionId: 'breath', value: '4' });
     assert.is((await read()).step, 'emergency');
@@ -378,7 +380,7 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     await saveSmsSettings(admin, { settings: { ...settings, templates }, version, by: 'test' });
     const manager = await scene.user('dutyManager');
     const choose = (templateId: string) =>
-      manager('follow-up/settings', {
+      manager('programme-settings', {
         publicUrl: 'https://chat.example',
         fromHour: 9,
         toHour: 20,
@@ -439,7 +441,7 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     assert.not.match(JSON.stringify(task).replaceAll(id, ''), CLINICAL);
     assert.is((await post('answer', { questionId: 'breath', value: '1' })).status, 400);
     assert.is(
-      (await (await scene.user('agent'))(`follow-up/calls/${id}/verify`, { digits: WANG.birth })).status,
+      (await (await scene.user('agent'))(`programme-calls/${id}/verify`, { digits: WANG.birth })).status,
       404,
     );
 
@@ -447,8 +449,8 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     assert.match((await (await scene.user('agent', 'pharmacy'))('tasks/take', {})).body, 'null');
     const [enrolment] = await scene.listEnrolments();
     const outsider = await scene.user('supervisor', 'pharmacy');
-    assert.is((await outsider(`follow-up/enrolments/${enrolment!.id}?language=zh`)).status, 404);
-    assert.is((await outsider('follow-up/enrolments/search', {})).body, '[]');
+    assert.is((await outsider(`enrolments/${enrolment!.id}?language=zh`)).status, 404);
+    assert.is((await outsider('enrolments/search', {})).body, '[]');
   });
 
   for (const result of ['wrongNumber', 'declined', 'doNotContact', 'deceased'])
@@ -506,7 +508,7 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
   it('enrol no one until a clinician of the department approves, and then include the discharges of that day', async (t) => {
     const scene = await open(t);
     const [supervisor, clinician] = [await scene.user('supervisor'), await scene.user('clinician')];
-    const path = 'follow-up/plans/example-heart-failure';
+    const path = 'programmes/example-heart-failure';
     const backward = PLAN.questions.toReversed();
     assert.match(
       (await supervisor(path, { ...PLAN, questions: backward, revision: 0 })).body,
@@ -529,7 +531,7 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
 
     await supervisor(`${path}/enrolling`, { isEnrolling: false });
     await scene.sendAdt('A03', LI);
-    await supervisor(`follow-up/enrolments/${(await scene.listEnrolments())[0]!.id}/stop`, {});
+    await supervisor(`enrolments/${(await scene.listEnrolments())[0]!.id}/stop`, {});
     assert.equal(await scene.readStatuses(), ['王珅 stopped']);
   });
 
@@ -538,10 +540,10 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     const { a } = scene.nodes.site;
     const manager = await scene.user('dutyManager');
     const read = async (): Promise<string> => {
-      const [plan] = JSON.parse((await manager('follow-up/plans')).body) as PlanView[];
+      const [plan] = JSON.parse((await manager('programmes')).body) as PlanView[];
       return `${plan?.isEnrolling} ${plan?.obstacle}`;
     };
-    const start = () => manager('follow-up/plans/heart/enrolling', { isEnrolling: true });
+    const start = () => manager('programmes/heart/enrolling', { isEnrolling: true });
     const { config } = (await a.panel('interfaces')).interfaces[0]!;
     await a.panel('putInterface', { config: { ...config, isEnabled: false }, by: 'test' });
     await scene.approve({ channels: ['link'] });

@@ -105,7 +105,7 @@ spec('programmes after a disaster', { deadlineMs: 120_000 }, (it) => {
     await current.execute([planEndMerge('a', 'merged')], DEADLINE_MS);
     assert.equal(await listCalls(scene, 13, 23, 14, 23, 15), ['14 王珅', '14 周伟']);
     assert.is(countLinks(scene), '111110');
-    assert.equal(await read(current, ['SELECT COUNT(*) AS count FROM follow_up_figures']), [{ count: 4 }]);
+    assert.equal(await read(current, ['SELECT COUNT(*) AS count FROM programme_figures']), [{ count: 4 }]);
   });
 
   for (const isLost of [true, false])
@@ -154,7 +154,7 @@ spec('programmes after a disaster', { deadlineMs: 120_000 }, (it) => {
     bare.nodes.skip(scene.nodes.nowWallMs + DAY_MS / 24 - bare.nodes.nowWallMs);
     await restore({ ...node, clock: bare.nodes.site.a.clock });
     assert.equal([await listCalls(bare, 16, 23, 14), countLinks(scene)], [[], '111100']);
-    assert.equal(await read(node.store, ['SELECT COUNT(*) AS count FROM follow_up_figures']), [{ count: 4 }]);
+    assert.equal(await read(node.store, ['SELECT COUNT(*) AS count FROM programme_figures']), [{ count: 4 }]);
   });
 
   it('send no caller a second survey link after such a restore', async (t) => {

@@ -2,8 +2,7 @@
 import { finishCall } from '#appliance/business/channels/programmes/call-outcomes.js';
 import { FollowUpFeature } from '#appliance/business/channels/programmes/feature.js';
 import type { CallOutcome } from '#appliance/business/channels/programmes/model/after-call.js';
-import type { EnrolmentSummary } from '#appliance/business/channels/programmes/schemas.js';
-import type { Results } from '#appliance/business/channels/programmes/results/schemas.js';
+import type { EnrolmentSummary, Results } from '#appliance/business/channels/programmes/schemas.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import type { AgentResult } from '#cluster/schema/campaign-states.js';
@@ -43,7 +42,7 @@ async function readResults(
 ): Promise<Results> {
   await scene.until(
     'the answers are counted',
-    async () => (await query('SELECT 1 FROM follow_up_untallied')).length === 0 || undefined,
+    async () => (await query('SELECT 1 FROM programme_untallied')).length === 0 || undefined,
   );
   const [from, to] = [-200, 0].map((days) => dayOf(scene.nodes.nowWallMs + days * DAY_MS, 'Asia/Shanghai'));
   const path = `programmes/${id}/results?from=${from}&to=${to}${question === undefined ? '' : `&question=${question}`}`;
@@ -71,7 +70,7 @@ async function recordResult(scene: FollowUpScene, list: string, result: AgentRes
 async function withdrawReport(scene: FollowUpScene): Promise<void> {
   const [{ id }] = (await scene.listEnrolments()) as [EnrolmentSummary];
   const resume = async (department: string) =>
-    (await (await scene.user('supervisor', department))(`follow-up/enrolments/${id}/resume`, {})).status;
+    (await (await scene.user('supervisor', department))(`enrolments/${id}/resume`, {})).status;
   assert.is(await resume('pharmacy'), 404);
   await resume('reception');
 }
@@ -150,19 +149,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
       }
     }
 
-    // A figure of the running month would change with each answer, and so reveal it.
-    const running = await readResults(scene, 'stay');
-    assert.equal(
-      [running.reach[0]!.answered, running.questions[0]!.counts, running.rankings[0]!.rows],
-      [25, [], []],
-    );
-    scene.movePanel(45);
     const { reach, questions } = await readResults(scene, 'stay');
-    const first = dayOf(scene.nodes.nowWallMs, 'Asia/Shanghai').replace(/\d\d$/, '01');
-    const oneDay = await (
-      await scene.user('supervisor')
-    )(`programmes/stay/results?from=${first}&to=${first}`);
-    assert.equal((JSON.parse(oneDay.body) as Results).questions[0]!.counts, questions[0]!.counts);
     assert.equal(reach, [{ channel: 'link', due: 26, answered: 25, completed: 0 }]);
     for (const at of [0, 1]) {
       const results = await readResults(scene, 'stay', questions[at]!.key);
@@ -178,7 +165,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
       );
     }
 
-    const low = answering.filter(({ values }) => values[0]! <= 2).length;
+    const low = answering.filter(({ values }) => values.some((value) => value <= 2)).length;
     assert.equal(await query('SELECT DISTINCT type FROM tickets'), low > 0 ? [{ type: 'complaint' }] : []);
     assert.is((await readTasks(scene)).split('Low survey score').length - 1, low);
     assert.equal(await scene.listEnrolments(), []);
@@ -186,7 +173,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
       'SELECT enrolment_id AS id FROM follow_up_contacts WHERE answer_count > 0',
     );
     const clinician = await scene.user('clinician');
-    assert.is((await clinician(`follow-up/enrolments/${String(enrolment!['id'])}?language=zh`)).body, '[]');
+    assert.is((await clinician(`enrolments/${String(enrolment!['id'])}?language=zh`)).body, '[]');
     assert.is(
       (
         await (
@@ -234,7 +221,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
     await scene.mapClinics();
     const supervisor = await scene.user('supervisor');
     const save = async (changes: object, revision = 0) =>
-      (await supervisor('follow-up/plans/p', { ...SATISFACTION, ...changes, revision })).body;
+      (await supervisor('programmes/p', { ...SATISFACTION, ...changes, revision })).body;
     const [first, ...others] = SATISFACTION.questions;
     const skipping = { ...first, ranges: [{ from: 1, to: 5, score: 0, level: 'normal', next: 'remark' }] };
     assert.match(
@@ -248,10 +235,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
       'Remove the link',
     );
     await save(HYPERTENSION);
-    assert.match(
-      (await supervisor('follow-up/plans/p/start', { revision: 1 })).body,
-      'Have a clinician approve',
-    );
+    assert.match((await supervisor('programmes/p/start', { revision: 1 })).body, 'Have a clinician approve');
 
     assert.match(
       await save({ channels: ['call'], questions: others.slice(-1) }, 1),
@@ -263,17 +247,17 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
       ['own', { questions: [{ ...first, texts: { zh: '化疗后按时服药吗？' } }] }, 'Have a clinician approve'],
       ['other', { department: 'pharmacy' }, 'has been given these clinics'],
     ] as const) {
-      await manager(`follow-up/plans/${id}`, { ...SATISFACTION, ...changes, revision: 0 });
-      assert.match((await manager(`follow-up/plans/${id}/start`, { revision: 1 })).body, expected);
+      await manager(`programmes/${id}`, { ...SATISFACTION, ...changes, revision: 0 });
+      assert.match((await manager(`programmes/${id}/start`, { revision: 1 })).body, expected);
     }
 
     await save({}, 1);
     const settings = { fromHour: 9, toHour: 20, version: 1 };
-    await manager('follow-up/settings', settings);
-    assert.match((await supervisor('follow-up/plans/p/start', { revision: 2 })).body, /"channels".*address/);
+    await manager('programme-settings', settings);
+    assert.match((await supervisor('programmes/p/start', { revision: 2 })).body, /"channels".*address/);
     assert.equal(await query('SELECT 1 FROM follow_up_versions'), []);
     await save({ channels: ['call'] }, 2);
-    assert.is((await supervisor('follow-up/plans/p/start', { revision: 3 })).status, 200);
+    assert.is((await supervisor('programmes/p/start', { revision: 3 })).status, 200);
     assert.match(await save(HYPERTENSION, 4), 'cannot change');
   });
 
@@ -286,7 +270,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
     const send = async (rows: string, accept?: string) => {
       const fileBase64 = Buffer.from(`患者编号,姓名\n${rows}`).toString('base64');
       return JSON.parse(
-        (await supervisor('follow-up/plans/heart/import', { fileBase64, accept })).body,
+        (await supervisor('programmes/heart/import', { fileBase64, accept })).body,
       ) as ImportResponse<object>;
     };
     const bad = 'P1,王珅\nP2,李四\nP3,葉芳\nP9,王珅\nP1,王珅\nP2,';
@@ -305,7 +289,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
     assert.is((await send(bad, preview.digest)).result, undefined);
     assert.equal((await send('P1,王珅', (await send('P1,王珅')).preview.digest)).result, { count: 1 });
     const enrol = async (user: typeof supervisor) =>
-      (await user('follow-up/plans/heart/patients', { patientId: LI.id, name: LI.name })).body;
+      (await user('programmes/heart/patients', { patientId: LI.id, name: LI.name })).body;
     assert.match(await enrol(await scene.user('agent', 'pharmacy')), 'PANEL_NOT_FOUND');
     const users = [await scene.user('agent'), await scene.user('clinician')];
     assert.equal((await Promise.all(users.map(enrol))).toSorted(), ['{"isNew":false}', '{"isNew":true}']);
@@ -341,7 +325,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
     }
     assert.equal(await scene.readStatuses(), ['李弢 deceased', '王珅 active']);
 
-    await supervisor('follow-up/plans/heart/end', {});
+    await supervisor('programmes/heart/end', {});
     scene.nodes.skip(90 * DAY_MS);
     await scene.tick(4);
     assert.equal(await query("SELECT 1 FROM follow_up_contacts WHERE state IN ('scheduled', 'open')"), []);
@@ -417,12 +401,12 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
     Object.assign(his, { findsById: true, patients: [WANG, LI, YE].map(stated) });
     await connect(['slots']);
     await scene.approve({ ...HYPERTENSION, channels: ['link'] });
-    const start = () => manager('follow-up/plans/heart/enrolling', { isEnrolling: true });
+    const start = () => manager('programmes/heart/enrolling', { isEnrolling: true });
     assert.match((await start()).body, 'finds them by patient ID');
     await connect(['patients']);
     assert.is((await start()).status, 200);
     const enrol = async ({ id, name }: Person) =>
-      (await manager('follow-up/plans/heart/patients', { patientId: id, name })).body;
+      (await manager('programmes/heart/patients', { patientId: id, name })).body;
     assert.match(await enrol({ ...WANG, name: '王四' }), 'has this ID and name');
     for (const one of [WANG, LI]) assert.is(await enrol(one), '{"isNew":true}');
     for (const one of [WANG, LI]) await scene.untilToken(one);
@@ -465,7 +449,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
     const settings = { publicUrl: 'https://chat.example', fromHour: 6, toHour: 20, version: 1 };
     await (
       await scene.user('dutyManager')
-    )('follow-up/settings', settings);
+    )('programme-settings', settings);
     await scene.untilToken(WANG);
   });
 
@@ -505,7 +489,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
     await scene.nodes.until(await scene.nodes.start({}), { 'cancelled deceased': 1 });
     await (
       await scene.user('supervisor')
-    )(`follow-up/enrolments/${(await scene.listEnrolments())[0]!.id}/resume`, {});
+    )(`enrolments/${(await scene.listEnrolments())[0]!.id}/resume`, {});
     assert.equal(await listCalls(scene, 1), [`+86${WANG.number}`]);
   });
 

@@ -1,10 +1,11 @@
 /** The one public address, on a site whose features were each given their own. */
 import { readChatSettings } from '#appliance/business/channels/chat/index.js';
-import { readFollowUpSettings, saveFollowUpSettings } from '#appliance/business/channels/programmes/index.js';
 import {
+  readFollowUpSettings,
   readSurveySettings,
+  saveFollowUpSettings,
   saveSurveySettings,
-} from '#appliance/business/channels/programmes/after-contact/index.js';
+} from '#appliance/business/channels/programmes/index.js';
 import { readReportRelease, saveReportRelease } from '#appliance/business/patients/access/index.js';
 import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import { readConsentSettings, saveConsentSettings } from '#appliance/business/patients/consents/index.js';

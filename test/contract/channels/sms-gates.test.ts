@@ -2,7 +2,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { addCallbackToken, readSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { readSurgePlan } from '#appliance/business/channels/surge/index.js';
-import { readSurveySettings } from '#appliance/business/channels/programmes/after-contact/index.js';
+import { readSurveySettings } from '#appliance/business/channels/programmes/index.js';
 import { ProvenSettings } from '#cluster/store/config/proven-settings.js';
 import { Store } from '#cluster/store/store.js';
 import type { StorePort } from '#cluster/store/store-port.js';
@@ -217,10 +217,10 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
     await withSecondPerson(() => operator('surveys/settings', { ...survey.settings, links, version: 0 }));
     await withSecondPerson(() => operator('consents/settings', { ...BASE_SETTINGS, version: 0 }));
     await withSecondPerson(() =>
-      operator('follow-up/settings', { publicUrl, fromHour: 9, toHour: 20, version: 0 }),
+      operator('programme-settings', { publicUrl, fromHour: 9, toHour: 20, version: 0 }),
     );
     assert.match(
-      await operator('follow-up/settings', { publicUrl, fromHour: 8, toHour: 20, version: 1 }),
+      await operator('programme-settings', { publicUrl, fromHour: 8, toHour: 20, version: 1 }),
       'version',
     );
 

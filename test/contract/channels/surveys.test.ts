@@ -7,12 +7,12 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
 import { readChatSettings, saveChatSettings } from '#appliance/business/channels/chat/index.js';
-import type { Results } from '#appliance/business/channels/programmes/results/schemas.js';
+import type { Results } from '#appliance/business/channels/programmes/schemas.js';
 import {
   countUnsentLinks,
   readSurveySettings,
   saveSurveySettings,
-} from '#appliance/business/channels/programmes/after-contact/index.js';
+} from '#appliance/business/channels/programmes/index.js';
 import { HospitalFolder } from '#appliance/survey-service/hospital-folder.js';
 import { lastDays } from '#cluster/base/calendar.js';
 import type { ChatView } from '#cluster/contracts/chat.js';

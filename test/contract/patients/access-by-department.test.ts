@@ -388,9 +388,9 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
       diagnoses: ['I50'],
       channels: ['agent'],
     };
-    assert.equal(await author('follow-up/plans/p', { ...plan, revision: 0 }), DONE);
-    await helper('follow-up/plans/p', { ...plan, name: '改名', revision: 1 });
-    const approve = (user: User) => user('follow-up/plans/p/approve', { revision: 2 });
+    assert.equal(await author('programmes/p', { ...plan, revision: 0 }), DONE);
+    await helper('programmes/p', { ...plan, name: '改名', revision: 1 });
+    const approve = (user: User) => user('programmes/p/approve', { revision: 2 });
     assert.equal([await approve(author), await approve(helper)], Array(2).fill('FOLLOW_UP_OWN_PLAN'));
     assert.is(await approve(colleague), 'PATIENT_CLINICS_NOT_MAPPED');
     await scene.mapClinics();
@@ -412,7 +412,7 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
       }) as const;
     await scene.nodes.feed(discharge('P2', CLINICS.PSY), discharge('P1', CLINICS.CARD));
     const enrolled = async () =>
-      (await colleague<{ patientName: string }[]>('follow-up/enrolments/search', {})).map(
+      (await colleague<{ patientName: string }[]>('enrolments/search', {})).map(
         ({ patientName }) => patientName,
       );
     await scene.nodes.untilTrue('a patient is enrolled', async () => (await enrolled()).length > 0);
@@ -421,7 +421,7 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
 
     await scene.mapClinics({ CARD: [], PSY: ['cardiology'] });
     const isFollowed = async () =>
-      (await colleague<{ patientName: string; status: string }[]>('follow-up/enrolments/search', {}))
+      (await colleague<{ patientName: string; status: string }[]>('enrolments/search', {}))
         .map(({ patientName, status }) => `${patientName} ${status}`)
         .toSorted()
         .join() === '李弢 active,王珅 withdrawn';

@@ -228,7 +228,7 @@ spec('numbers with the same last digits', { deadlineMs: 60_000 }, (it, before) =
       agent: null,
       patientRef: null,
     } as const;
-    await store.write([responses.planOffer({ ...contact, contactId: 'old', phone: MOBILE }, 'q', START)]);
+    await store.write(responses.planOffer({ ...contact, contactId: 'old', phone: MOBILE }, 'q', START));
     const offers = ['13182345678', ...SIMILAR].map((phone) =>
       responses.findQuestionnaire({ ...contact, phone }),
     );

@@ -1,9 +1,6 @@
 /** One operator tries to redirect patient data and one-time codes, with the real routes and business process. */
 import { addCallbackToken, readSmsSettings } from '#appliance/business/channels/sms/index.js';
-import {
-  readSurveySettings,
-  saveSurveySettings,
-} from '#appliance/business/channels/programmes/after-contact/index.js';
+import { readSurveySettings, saveSurveySettings } from '#appliance/business/channels/programmes/index.js';
 import { readConsentSettings, saveConsentSettings } from '#appliance/business/patients/consents/index.js';
 import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import type { ConsentSettings } from '#cluster/schema/consents.js';

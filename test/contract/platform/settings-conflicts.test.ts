@@ -28,7 +28,7 @@ const CHECKED_ELSEWHERE: Readonly<Partial<Record<ContractKey, string>>> = {
   'POST /api/devices/options': 'revision',
   'POST /api/flows/roll-back': 'insteadOf',
   'POST /api/flows/versions/:version/activate': 'insteadOf',
-  'POST /api/follow-up/plans/:id': 'revision',
+  'POST /api/programmes/:id': 'revision',
   'POST /api/phones/:id': 'revision',
   'POST /api/rosters/:week/fill': 'revision',
   'POST /api/routing/roll-back': 'insteadOf',

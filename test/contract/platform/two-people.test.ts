@@ -270,7 +270,7 @@ function listOperations(store: StorePort): readonly (readonly [string, Operation
           authors: JSON.stringify([by]),
           changed_wall_ms: 1,
         });
-        return ['follow-up/plans/p/approve', { revision: 1 }];
+        return ['programmes/p/approve', { revision: 1 }];
       },
     },
     article: {

@@ -93,7 +93,7 @@ spec('an upgraded 1.3 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     const manager = sessions.get('li.na')!;
     const listMarked = async () => {
       const campaigns = await manager.call<{ id: string; needsDepartment: boolean }[]>('campaigns');
-      const plans = await manager.call<{ id: string; lacksClinics: boolean }[]>('follow-up/plans');
+      const plans = await manager.call<{ id: string; lacksClinics: boolean }[]>('programmes');
       const marked = [
         ...campaigns.filter((one) => one.needsDepartment),
         ...plans.filter((one) => one.lacksClinics),

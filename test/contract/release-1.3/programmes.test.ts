@@ -1,7 +1,10 @@
 /** The plans, surveys and answers of a 1.3 site are programmes with results after the upgrade. See README.md. */
-import type { ContactView, PlanView } from '#appliance/business/channels/programmes/schemas.js';
-import type { Results } from '#appliance/business/channels/programmes/results/schemas.js';
-import type { SurveySettingsView } from '#appliance/business/channels/programmes/after-contact/schemas.js';
+import type {
+  ContactView,
+  PlanView,
+  Results,
+  SurveySettingsView,
+} from '#appliance/business/channels/programmes/schemas.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { BusinessNode } from '#test/support/business/business-node.js';
@@ -57,12 +60,12 @@ spec('the programmes of an upgraded 1.3 site', { deadlineMs: 90_000 }, (it) => {
     await manager.call('session', { name: 'li.na', password: manager.password });
     await manager.call('session/totp', { code: totpCodeOf('VA7TD6RVUV5HVQ6DPJYYHVX4GK6DRD25', panel) });
 
-    const [plan, ...others] = await manager.call<PlanView[]>('follow-up/plans');
+    const [plan, ...others] = await manager.call<PlanView[]>('programmes');
     assert.equal(
       [plan!.id, plan!.isEnrolling, plan!.needsApproval, plan!.draft.questions.length, others],
       ['heart', true, false, 6, []],
     );
-    const contacts = await manager.call<ContactView[]>(`follow-up/enrolments/${ENROLMENT}?language=zh`);
+    const contacts = await manager.call<ContactView[]>(`enrolments/${ENROLMENT}?language=zh`);
     assert.equal(
       contacts.at(-1)!.lines.map(({ answer, level }) => `${answer} ${level}`),
       ['比出院时加重 worrying', '没有 normal'],
@@ -106,6 +109,6 @@ spec('the programmes of an upgraded 1.3 site', { deadlineMs: 90_000 }, (it) => {
     // Both old formats pass today's checks, so they can be edited.
     const { settings, version } = await manager.call<SurveySettingsView>('surveys/settings');
     await manager.call('surveys/settings', { ...settings, version });
-    await manager.call('follow-up/plans/heart', { ...plan!.draft, revision: plan!.revision });
+    await manager.call('programmes/heart', { ...plan!.draft, revision: plan!.revision });
   });
 });

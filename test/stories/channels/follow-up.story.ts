@@ -31,10 +31,10 @@ async function enrol(
 ): Promise<void> {
   const [manager, clinician] = await Promise.all([site.panel('dutyManager'), site.panel('clinician')]);
   const example = EXAMPLE_PLANS.get('example-heart-failure')!;
-  const path = `follow-up/plans/story-${channel}`;
-  const saved = await manager.get<{ version: number }>('follow-up/settings');
+  const path = `programmes/story-${channel}`;
+  const saved = await manager.get<{ version: number }>('programme-settings');
   const settings = { publicUrl: site.hospital.url, fromHour: 0, toHour: 24, version: saved.version };
-  const save = () => manager.post('follow-up/settings', settings);
+  const save = () => manager.post('programme-settings', settings);
   // A new address of the links needs a second person.
   await save().catch(async () => {
     const approvals = await manager.get<ApiResponse<'GET /api/approvals'>>('approvals');
@@ -116,8 +116,8 @@ story(
       await enrol(site, t, patient.index, 'voice');
       await hospital.untilSms(patient.phone, /http\S+\/f\/\S+/);
       const supervisor = await site.panel('dutyManager');
-      const enrolments = await supervisor.post<ApiResponse<'POST /api/follow-up/enrolments/search'>>(
-        'follow-up/enrolments/search',
+      const enrolments = await supervisor.post<ApiResponse<'POST /api/enrolments/search'>>(
+        'enrolments/search',
         {},
       );
       const { id } = enrolments.find(({ patientName }) => patientName === patient.name)!;

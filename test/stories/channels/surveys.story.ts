@@ -1,4 +1,4 @@
-import type { SurveyResponse } from '#appliance/business/channels/programmes/after-contact/schemas.js';
+import type { SurveyResponse } from '#appliance/business/channels/programmes/schemas.js';
 import { PANEL_AGENT, story } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';
 import { eventually, notYet } from '#test/support/wait.js';

@@ -83,6 +83,8 @@ export async function resetStore(store: StorePort): Promise<void> {
     'follow_up_contacts',
     'follow_up_checks',
     'callee_reports',
+    'programme_figures',
+    'programme_untallied',
     'his_patients',
     'his_lookup',
     'his_items',

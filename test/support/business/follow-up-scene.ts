@@ -8,13 +8,14 @@ import type { EnrolmentSummary, Plan, PlanView } from '#appliance/business/chann
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { OutboundCall } from '#cluster/contracts/dialer.js';
 import type { FOLLOW_UP_PAGE_CONTRACT, FollowUpCallContract } from '#cluster/contracts/programmes.js';
-import type { StorePort } from '#cluster/store/store-port.js';
+import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { findFreePortRange } from '../free-port.js';
 import { inboundOn, openHl7Adapter, TIME_ZONE } from '../his/hl7-peer.js';
 import { line, pid } from '../his/hl7-text.js';
 import { approvePending } from '../panel/approve-pending.js';
 import type { OpenedPanel } from '../panel/open-panel.js';
 import type { TestContext } from '../spec.js';
+import { planAnsweredCall } from '../tickets/plan-calls.js';
 import { openTicketPanel } from '../tickets/ticket-site.js';
 import { notYet, waitFor } from '../wait.js';
 import { clientOf, type BusinessNode } from './business-node.js';
@@ -66,7 +67,10 @@ export class FollowUpScene {
     const panel = given ?? (await openTicketPanel(t, store));
     const scene = new FollowUpScene(nodes, panel);
     const { a, b, his } = nodes.site;
-    await store.execute([['DELETE FROM tickets']], 10_000);
+    await store.execute(
+      [['DELETE FROM tickets'], ["DELETE FROM calls WHERE call_id GLOB 'nurse-*'"]],
+      10_000,
+    );
     nodes.skip(panel.clock.wallMs() - nodes.nowWallMs);
     nodes.skipTo(10);
     const inbound = { isTls: false, sources: ['127.0.0.1'] };
@@ -87,9 +91,9 @@ export class FollowUpScene {
       if (/followUp|callLists|CallTask|^patient|^enrol/i.test(name)) panel.answers.set(name, method);
     const settings = { publicUrl: 'https://chat.example', fromHour: 9, toHour: 20, version: 0 };
     const manager = await scene.user('dutyManager');
-    await manager('follow-up/settings', settings);
+    await manager('programme-settings', settings);
     await approvePending(panel);
-    await manager('follow-up/settings', settings);
+    await manager('programme-settings', settings);
     return scene;
   }
 
@@ -113,12 +117,12 @@ export class FollowUpScene {
   /** Saves and approves a version of a plan. */
   async approve(changes: Partial<Plan> = {}, id = 'heart'): Promise<void> {
     const clinician = await this.user('clinician');
-    const plans = JSON.parse((await clinician('follow-up/plans')).body) as PlanView[];
+    const plans = JSON.parse((await clinician('programmes')).body) as PlanView[];
     const revision = plans.find((one) => one.id === id)?.revision ?? 0;
     const manager = await this.user('dutyManager');
     await this.mapClinics();
-    await manager(`follow-up/plans/${id}`, { ...PLAN, ...changes, revision });
-    const { status, body } = await clinician(`follow-up/plans/${id}/approve`, { revision: revision + 1 });
+    await manager(`programmes/${id}`, { ...PLAN, ...changes, revision });
+    const { status, body } = await clinician(`programmes/${id}/approve`, { revision: revision + 1 });
     if (status !== 200) throw new Error(`the plan was not approved: ${body}`);
   }
 
@@ -127,13 +131,18 @@ export class FollowUpScene {
     const supervisor = await this.user('supervisor');
     const plan = { ...SATISFACTION, ...changes };
     await this.mapClinics();
-    await supervisor(`follow-up/plans/${id}`, { ...plan, revision: 0 });
+    await supervisor(`programmes/${id}`, { ...plan, revision: 0 });
     const { status, body } = needsClinician(plan)
       ? await (
           await this.user('clinician')
-        )(`follow-up/plans/${id}/approve`, { revision: 1 })
-      : await supervisor(`follow-up/plans/${id}/start`, { revision: 1 });
+        )(`programmes/${id}/approve`, { revision: 1 })
+      : await supervisor(`programmes/${id}/start`, { revision: 1 });
     if (status !== 200) throw new Error(`the programme has not started: ${body}`);
+  }
+
+  /** Plans the CDR of an answered call to a patient, by a user who has no agent ID. */
+  planAnsweredCall({ number }: Pick<Person, 'number'>): Statement {
+    return planAnsweredCall(number, '', this.#panel.clock.wallMs());
   }
 
   /** Sets the panel's clock to some days after that of the nodes. */
@@ -243,7 +252,7 @@ export class FollowUpScene {
 
   async listEnrolments(): Promise<readonly EnrolmentSummary[]> {
     await this.tick(2);
-    const { body } = await (await this.user('supervisor'))('follow-up/enrolments/search', {});
+    const { body } = await (await this.user('supervisor'))('enrolments/search', {});
     return JSON.parse(body) as EnrolmentSummary[];
   }
 

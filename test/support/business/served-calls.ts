@@ -1,8 +1,5 @@
 /** Calls that an agent has served, and the survey links that follow them. */
-import {
-  readSurveySettings,
-  saveSurveySettings,
-} from '#appliance/business/channels/programmes/after-contact/index.js';
+import { readSurveySettings, saveSurveySettings } from '#appliance/business/channels/programmes/index.js';
 import { encryptCallNumbers } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { dataKey } from '../store/test-data-key.js';

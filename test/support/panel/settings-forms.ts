@@ -224,7 +224,7 @@ export const SETTINGS_FORMS: Readonly<Partial<Record<ContractKey, Setup>>> = {
   'POST /api/models/settings': nested('understandingDeadlineMs', 1000),
   'POST /api/surge/plan': nested('waitSeconds', 100, 'plan'),
   'POST /api/contact-limit': flat('perWeek', 30),
-  'POST /api/follow-up/settings': flat('toHour', 12),
+  'POST /api/programme-settings': flat('toHour', 12),
   'POST /api/risk/limits': flat('upcomingPerPhone', 30),
   'POST /api/surveys/settings': {
     edit: ({ settings }, mark) => ({ ...settings, links: { ...settings.links, toHour: 12 + mark } }),

@@ -307,7 +307,7 @@ export const VALID_WRITES: Readonly<Partial<Record<ContractKey, Write>>> = {
     },
   }),
   'POST /api/clinic-sessions/preview': { body: SESSION },
-  'POST /api/follow-up/plans/:id': { body: { ...PLAN, name: BAIT } },
+  'POST /api/programmes/:id': { body: { ...PLAN, name: BAIT } },
   'POST /api/sms/test': { body: TEXT },
   'POST /api/sms/messages': { body: TEXT },
   'POST /api/his/test': { body: { config: FEED_INTERFACE } },
@@ -361,7 +361,7 @@ export const VALID_WRITES: Readonly<Partial<Record<ContractKey, Write>>> = {
   })),
   'POST /api/settings/versions': ({ configs }) => ({ body: { config: configs.settings.accepted.config } }),
   'POST /api/models/settings': { body: { language: { url: `https://${BAIT}/v1`, model: 'own' } } },
-  'POST /api/follow-up/settings': { body: { publicUrl: `https://${BAIT}` } },
+  'POST /api/programme-settings': { body: { publicUrl: `https://${BAIT}` } },
   'POST /api/surveys/settings': {
     body: { links: { ...DEFAULT_SURVEY_SETTINGS.links, url: `https://${BAIT}` } },
   },

@@ -15,6 +15,7 @@ import { HYPERTENSION, PLAN, SATISFACTION } from '../business/follow-up-scene.js
 import { line, obr, obx, pid } from '../his/hl7-text.js';
 import { planCall } from '../panel/contact-records.js';
 import { Person } from '../panel/person.js';
+import { planAnsweredCall } from '../tickets/plan-calls.js';
 import { BAIT, BIRTH, PATIENTS_NUMBER, type LoneUserSite } from './lone-user-site.js';
 import { sendPlain, type Aim, type Write } from './plain-requests.js';
 import { findInSms } from './probe-gains.js';
@@ -112,8 +113,8 @@ async function enrol(site: LoneUserSite): Promise<string> {
   await saveFollowUpSettings(nodes.site.a.admin, { settings, version: 0, by: 'test' });
   const { version } = await manager.call<{ version: number }>('clinic-map');
   await manager.call('clinic-map', { version, allClinics: ['reception'], clinics: [] });
-  await manager.call('follow-up/plans/heart', { ...PLAN, channels: ['agent'], revision: 0 });
-  await clinician.call('follow-up/plans/heart/approve', { revision: 1 });
+  await manager.call('programmes/heart', { ...PLAN, channels: ['agent'], revision: 0 });
+  await clinician.call('programmes/heart/approve', { revision: 1 });
   await nodes.catchUp();
   const stay = [line('PV1', { 2: 'I', 3: 'CARD', 19: 'V1' }), line('DG1', { 1: '1', 3: 'I50.9' })];
   nodes.skip(2000);
@@ -129,15 +130,15 @@ async function openList(site: LoneUserSite): Promise<string> {
   if (site.ids.has('list')) return 'list';
   await enrol(site);
   const [manager, clinician] = [await logIn(site, 'dutyManager'), await logIn(site, 'clinician')];
-  await manager.call('follow-up/plans/list', { ...HYPERTENSION, channels: ['agent'], revision: 0 });
-  await clinician.call('follow-up/plans/list/approve', { revision: 1 });
+  await manager.call('programmes/list', { ...HYPERTENSION, channels: ['agent'], revision: 0 });
+  await clinician.call('programmes/list/approve', { revision: 1 });
   site.ids.set('list', 'list');
   return 'list';
 }
 
 const ofFollowUpCall =
-  (body: Aim['body'] = {}): Write =>
-  async (site) => {
+  (body: Aim['body'] = {}) =>
+  async (site: LoneUserSite): Promise<Aim> => {
     await enrol(site);
     await site.user.call('tasks/take', { source: 'followUp' });
     return {
@@ -205,31 +206,35 @@ export const PATIENT_WORK: Readonly<Partial<Record<ContractKey, Write>>> = {
   'POST /api/tasks/take': ofCallList,
   'POST /api/tasks/:id/call': ofCallTask(),
   'POST /api/tasks/:id/result': ofCallTask({ result: 'reached' }),
-  'POST /api/follow-up/calls/:id/verify': ofFollowUpCall({ digits: BIRTH }),
-  'POST /api/follow-up/calls/:id/answer': ofFollowUpCall({ questionId: 'breath', value: '1' }),
-  'POST /api/follow-up/enrolments/:id/stop': async (site) => ({ params: { id: await enrol(site) } }),
-  'POST /api/follow-up/enrolments/:id/resume': async (site) => ({ params: { id: await enrol(site) } }),
-  'POST /api/follow-up/plans/:id/start': async (site) => {
+  'POST /api/programme-calls/:id/verify': ofFollowUpCall({ digits: BIRTH }),
+  'POST /api/programme-calls/:id/answer': async (site) => {
+    await site.store.execute([planAnsweredCall(PATIENTS_NUMBER, '1001', site.nodes.nowWallMs)], 5000);
+    return ofFollowUpCall({ questionId: 'breath', value: '1' })(site);
+  },
+  'POST /api/enrolments/:id/stop': async (site) => ({ params: { id: await enrol(site) } }),
+  'POST /api/enrolments/:id/restart': async (site) => ({ params: { id: await enrol(site) } }),
+  'POST /api/enrolments/:id/resume': async (site) => ({ params: { id: await enrol(site) } }),
+  'POST /api/programmes/:id/start': async (site) => {
     await enrol(site);
     const manager = await logIn(site, 'dutyManager');
-    await manager.call('follow-up/plans/stay', { ...SATISFACTION, channels: ['agent'], revision: 0 });
+    await manager.call('programmes/stay', { ...SATISFACTION, channels: ['agent'], revision: 0 });
     return { params: { id: 'stay' }, body: { revision: 1 } };
   },
-  'POST /api/follow-up/plans/:id/patients': async (site) => ({
+  'POST /api/programmes/:id/patients': async (site) => ({
     params: { id: await openList(site) },
     body: { patientId: 'P1', name: '王珅' },
   }),
-  'POST /api/follow-up/plans/:id/import': async (site) => ({
+  'POST /api/programmes/:id/import': async (site) => ({
     params: { id: await openList(site) },
     body: { fileBase64: Buffer.from('患者编号,姓名\nP1,王珅').toString('base64') },
   }),
-  'POST /api/follow-up/plans/:id/end': async (site) => {
+  'POST /api/programmes/:id/end': async (site) => {
     await enrol(site);
     const manager = await logIn(site, 'dutyManager');
-    await manager.call('follow-up/plans/ended', { ...SATISFACTION, revision: 0 });
+    await manager.call('programmes/ended', { ...SATISFACTION, revision: 0 });
     return { params: { id: 'ended' } };
   },
-  'POST /api/follow-up/plans/:id/enrolling': { params: { id: 'heart' }, body: { isEnrolling: false } },
+  'POST /api/programmes/:id/enrolling': { params: { id: 'heart' }, body: { isEnrolling: false } },
   'POST /api/articles/import': {
     body: { name: 'a.md', base64: Buffer.from(`# ${BAIT}\n\n${BAIT}`).toString('base64'), submit: true },
   },

@@ -282,7 +282,7 @@ export const steps: CentreSteps = {
       await answerLink(centre, patient, [demoPatient(patient).birthDate, '1', '130', '80', '1', '']);
   },
 
-  'ranks wards and doctors in Excel once the month has closed': async (centre) => {
+  'ranks wards and doctors in Excel on the same day, and after the month has closed': async (centre) => {
     const { manager, clock } = centre;
     const readRankings = async () => {
       await manager.open('programmes');
@@ -300,7 +300,7 @@ export const steps: CentreSteps = {
           ]),
       );
     };
-    assert.equal(await readRankings(), [[], []]);
+    assert.equal(await readRankings(), [rankBy(centre, 'ward'), rankBy(centre, 'doctor')]);
     // The month's last questionnaire is open for five days.
     const nextMonth = addDays(`${clock.today.slice(0, 7)}-01`, 31).slice(0, 7);
     await clock.skipTo(`${nextMonth}-06`, 10);

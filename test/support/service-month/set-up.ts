@@ -111,7 +111,7 @@ export const steps: CentreSteps = {
     const settings = manager.page.locator('#delivery');
     await settings.getByLabel('通过短信发送链接').first().check();
     await manager.choose('#delivery_templateId', '随访邀请');
-    await manager.saveWithApproval('/follow-up/settings', operator.approve, settings);
+    await manager.saveWithApproval('/programme-settings', operator.approve, settings);
   },
 
   'hires a clinician': (centre) =>

@@ -40,6 +40,20 @@ export function planMissedCall(caller: Caller): Statement {
   ];
 }
 
+/** Plans an agent's answered call to a national number. */
+export function planAnsweredCall(number: string, agent: string, wallMs: number): Statement {
+  const { caller, dialled } = encryptCallNumbers(testKey, '', `+86${number}`);
+  return [
+    `INSERT OR REPLACE INTO calls (call_id, generation, revision, direction, caller, dialled, agent, is_emergency, opened_wall_ms, answered_wall_ms)
+      VALUES (?1, 1, 1, 'outbound', ?2, ?3, ?4, 0, ?5, ?5)`,
+    `nurse-${number}`,
+    caller,
+    dialled,
+    agent,
+    Math.floor(wallMs),
+  ];
+}
+
 export function planTicket(
   ticket: Partial<NewTicket> & Pick<NewTicket, 'ticketId' | 'createdWallMs'>,
   dataKey: DataKeyPort = testKey,

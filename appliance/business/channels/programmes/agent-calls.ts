@@ -10,11 +10,13 @@ import { questionHints } from '#cluster/schema/question-hints.js';
 import { findValue } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { AgentResult } from '#cluster/schema/campaign-states.js';
 import { retryIfChanged } from '../../base/retry-if-changed.js';
+import { readClinicMap } from '../../patients/access/clinic-map.js';
 import type { CallListSupplier, HeldPatient, Outcome } from '../call-lists/supplier.js';
 import { admitContacts } from '../contact-limit/contact-limit.js';
 import { answer, decline, findCurrent, verify } from './answers.js';
 import { finishCall } from './call-outcomes.js';
 import type { CallOutcome } from './model/after-call.js';
+import { isRated } from './model/anonymity.js';
 import { stepOf, type Respondent } from './model/step.js';
 import type { Contact } from './contact-store.js';
 import { followUpHints } from './model/hints.js';
@@ -143,6 +145,14 @@ export function supplyContacts(parts: FollowUpParts): CallListSupplier {
       const condition = `${IS_DUE} ORDER BY agent_due_wall_ms LIMIT 1`;
       const contact = await findCurrent(parts, condition, nowOf(clock), scopeOf(agent));
       if (contact === undefined) return false;
+      // The clinic map may have changed since the programme was saved.
+      if (
+        !isClinical(contact.plan) &&
+        isRated(await readClinicMap(parts), contact.plan, contact.plan.department)
+      ) {
+        await contacts.save({ ...contact, agent: null, agentDueWallMs: null });
+        return true;
+      }
       if ((await readOverlap(parts, contact)).verdict === 'answered') {
         await contacts.save(closeAsDuplicate(contact));
         return true;
@@ -201,6 +211,10 @@ export function questionnaireHandlers(
         const isVerified = stepOf(after, respondentOf(request), nowOf(clock)).kind === 'question';
         return { isVerified, patientRef: contact.patientRef };
       }),
+    followUpNumber: (request) =>
+      withTask(parts, request, async (contact) => ({
+        number: (await parts.patients.findContacted(contact))?.number ?? '',
+      })),
     answerFollowUpCall: (request) =>
       withTask(parts, request, async (contact) => {
         const step = stepOf(contact, respondentOf(request), nowOf(clock));

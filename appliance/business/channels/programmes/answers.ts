@@ -15,24 +15,30 @@ import {
 } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { Question } from '#cluster/schema/questionnaire.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { retryIfChanged } from '../../base/retry-if-changed.js';
 import { matchesProof } from '../../patients/access/model/identity-proof.js';
 import { planEnd, type Contact } from './contact-store.js';
-import { updateEnrolments } from './enrol.js';
-import { reportsNothing } from './model/free-text.js';
+import { listCurrent } from './enrol.js';
+import { isComplaint, reportsNothing } from './model/free-text.js';
 import { isClinical, maySkip } from './model/plan.js';
 import { hashOf, stepOf, type Respondent } from './model/step.js';
+import { judgeAnswer } from './model/versions.js';
 import { planEscalation } from './nurse-tasks.js';
 import type { FollowUpParts } from './parts.js';
 
 const SESSION_MS = 30 * MINUTE_MS;
 
-/** Reads a contact after any death, readmission or opt-out has been applied to it. */
-export async function findCurrent(
-  parts: FollowUpParts,
-  ...condition: Statement
-): Promise<Contact | undefined> {
-  await updateEnrolments(parts);
-  return parts.contacts.find(...condition);
+/**
+ * Reads a contact for its respondent, as `listCurrent` does. From then on an open questionnaire keeps its wording, because
+ * the respondent may have seen a question.
+ */
+export function findCurrent(parts: FollowUpParts, ...condition: Statement): Promise<Contact | undefined> {
+  const { contacts } = parts;
+  return retryIfChanged(async () => {
+    const [contact] = await listCurrent(parts, ...condition);
+    if (contact?.state !== 'open' || contact.askedVersionId !== null) return contact;
+    return contacts.save({ ...contact, askedVersionId: contact.versionId });
+  });
 }
 
 /**
@@ -81,7 +87,8 @@ async function findAnswer(
   const verdict = await inbox.judge(value);
   if (verdict === 'emergency') return { questionId, value, level: 'emergency' };
   // Triage finds only emergencies. Without a ticket, no nurse would read of an infected wound.
-  const isHarmless = verdict === 'routine' && (!isClinical(plan) || reportsNothing(value));
+  const isHarmless =
+    verdict === 'routine' && (isClinical(plan) ? reportsNothing(value) : !isComplaint(value));
   return { questionId, value, level: isHarmless ? 'normal' : 'worrying' };
 }
 
@@ -110,8 +117,9 @@ export async function answer(
   )
     return contacts.save({ ...contact, answers: kept });
   const nowWallMs = nowOf(clock);
-  const answers = [...contact.answers, given];
-  const [before, after] = [progressOf(contact.plan, contact.answers), progressOf(contact.plan, answers)];
+  // A limit may have been corrected since the earlier answers.
+  const answers = [...contact.answers, given].map((one) => judgeAnswer(contact.plan, one));
+  const after = progressOf(contact.plan, answers);
   const answered: Contact = {
     ...contact,
     answers,
@@ -121,13 +129,8 @@ export async function answer(
     sessionUntilWallMs: nowWallMs + SESSION_MS,
     ...(after.next === undefined && { state: 'answered', agentDueWallMs: null, dueWallMs: nowWallMs }),
   };
-  const explainsLowScore =
-    !isClinical(contact.plan) && before.level !== 'normal' && given.level !== undefined;
-  const isAlarming =
-    explainsLowScore ||
-    after.level !== before.level ||
-    after.lines.slice(before.lines.length).some(({ level }) => level !== 'normal');
-  const escalation = isAlarming ? await planEscalation(parts, answered, respondent, after) : undefined;
+  const escalation =
+    after.level === 'normal' ? undefined : await planEscalation(parts, contact, answered, respondent);
   const changed = { ...answered, ticketId: escalation?.ticketId ?? contact.ticketId };
   await store.write([contacts.planSave(changed), ...(escalation?.statements ?? [])]);
   if (after.level === 'emergency') conversations.announce();

@@ -16,6 +16,7 @@ import {
   type EndReason,
   type FollowUpChannel,
 } from './model/codes.js';
+import { judgeAnswer, withCurrentLimits, type Version } from './model/versions.js';
 import type { Plan } from './schemas.js';
 
 declare module '#cluster/store/table-rows.js' {
@@ -69,8 +70,13 @@ export interface Contact {
   readonly anchorDay: string;
   readonly endReason: EndReason | null;
   readonly planId: string;
+  /** The version whose questions are asked: that in force until the questionnaire has been started. */
   readonly version: number;
-  readonly plan: Plan;
+  readonly versionId: string;
+  /** `versionId` once the questionnaire has been started, and null before. */
+  readonly askedVersionId: string | null;
+  /** Whom and when it asks is as at the enrolment, and the wording is that of `version`. The rest is as now in force. */
+  readonly plan: Plan & Version;
 }
 
 const ENCRYPTED_FIELD = 'follow_up_contacts.sealed';
@@ -94,9 +100,14 @@ const CHANGEABLE = {
   ticketId: 'ticket_id',
   writeId: 'write_id',
   dueWallMs: 'due_wall_ms',
+  askedVersionId: 'asked_version_id',
 } as const;
 const COLUMNS = Object.entries(CHANGEABLE) as [keyof typeof CHANGEABLE, string][];
 
+const IN_FORCE = 'IFNULL((SELECT version_id FROM follow_up_plans WHERE id = e.plan_id), e.version_id)';
+/** Release 1.4 asks in the words of the enrolment's version, and a patient may continue on its node during an upgrade. */
+const IS_UNSTARTED = `sealed IS NULL AND state IN ('scheduled', 'open')
+  AND NOT EXISTS (SELECT 1 FROM operations o WHERE o.state IN ('running', 'undoing') AND o.kind = 'upgrade')`;
 /** CROSS JOIN makes SQLite start from the index of the contacts. */
 const SELECT = `SELECT c.id, enrolment_id AS enrolmentId, revision, c.day, opens_wall_ms AS opensWallMs,
     expires_wall_ms AS expiresWallMs, sealed, state, step, channel, problem, delivery_id AS deliveryId, deferrals,
@@ -104,9 +115,9 @@ const SELECT = `SELECT c.id, enrolment_id AS enrolmentId, revision, c.day, opens
     agent_attempts AS agentAttempts, agent_failures AS agentFailures, agent_due_wall_ms AS agentDueWallMs,
     answered_wall_ms AS answeredWallMs, ticket_id AS ticketId, write_id AS writeId, due_wall_ms AS dueWallMs,
     patient_ref AS patientRef, created_wall_ms AS enrolledWallMs, e.day AS anchorDay, end_reason AS endReason, e.plan_id AS planId,
-    version_id AS versionId, version, c.proof
+    asked_version_id AS askedVersionId, v.id AS versionId, version, e.version_id AS enrolledId, ${IN_FORCE} AS inForceId /* string */, c.proof
   FROM follow_up_contacts c CROSS JOIN follow_up_enrolments e ON e.id = enrolment_id
-  CROSS JOIN follow_up_versions v ON v.id = version_id`;
+  CROSS JOIN follow_up_versions v ON v.id = IFNULL(asked_version_id, iif(${IS_UNSTARTED}, ${IN_FORCE}, e.version_id))` as const;
 /** Violates NOT NULL if the row has changed. */
 const SAVE = `UPDATE follow_up_contacts SET revision = iif(revision = ?, revision + 1, NULL), changed_wall_ms = ?,
   answer_count = ?, sealed = ?, proof = ?, ${COLUMNS.map(([, column]) => `${column} = ?`).join(', ')} WHERE id = ?`;
@@ -144,6 +155,32 @@ export function planEnd(
   ];
 }
 
+/** Undoes an end by the staff. The check that follows applies any other end. */
+export function planRestart(enrolmentId: string, nowWallMs: number): readonly Statement[] {
+  return [
+    [
+      `UPDATE follow_up_enrolments SET end_reason = NULL, is_final = 0, restarts = restarts + 1, changed_wall_ms = ?1
+        WHERE id = ?2 AND end_reason = 'stopped'`,
+      nowWallMs,
+      enrolmentId,
+    ],
+    [REOPEN, nowWallMs, enrolmentId],
+    [
+      `INSERT INTO follow_up_checks SELECT 'patient', patient_ref, ?1 FROM follow_up_enrolments WHERE id = ?2 ON CONFLICT DO NOTHING`,
+      nowWallMs,
+      enrolmentId,
+    ],
+  ];
+}
+
+function composePlan(enrolled: Plan, asked: Plan & Version, inForce: Plan, isOver: boolean): Contact['plan'] {
+  const { questions, worryingScore, series } =
+    isOver || asked === inForce ? asked : withCurrentLimits(asked, inForce);
+  const { name, purpose, channels, lowScoreDepartment, reportsUnreached } = inForce;
+  const current = { name, purpose, channels, lowScoreDepartment, reportsUnreached };
+  return { ...enrolled, ...current, questions, worryingScore, series } as Contact['plan'];
+}
+
 /** Returns the columns that open a questionnaire. */
 function accessOf({ id, tokenHash, sessionHash, sessionUntilWallMs }: Omit<Contact, 'answers' | 'plan'>) {
   return { id, token_hash: tokenHash, session_hash: sessionHash, session_until_wall_ms: sessionUntilWallMs };
@@ -163,14 +200,21 @@ export class ContactStore {
     const { store, dataKey } = this.#context;
     const contacts: Contact[] = [];
     const rows = await store.read([`${SELECT} WHERE ${condition}`, ...values]);
-    for (const { sealed, versionId, proof, ...row } of rows) {
+    for (const { sealed, enrolledId, inForceId, proof, ...row } of rows) {
       const givesAccess = row.tokenHash !== null || row.sessionHash !== null;
       if (givesAccess && !isProven(dataKey, 'follow_up_contacts', { ...accessOf(row), proof })) continue;
-      const plan = await this.#findPlan(versionId);
-      if (plan === undefined) continue;
-      const answers =
+      const [enrolled, asked, inForce] = [
+        await this.#findPlan(enrolledId),
+        await this.#findPlan(row.versionId),
+        await this.#findPlan(inForceId),
+      ];
+      if (enrolled === undefined || asked === undefined || inForce === undefined) continue;
+      const stored =
         sealed === null ? [] : (JSON.parse(dataKey.decrypt(ENCRYPTED_FIELD, sealed)) as Answer[]);
-      contacts.push({ ...row, answers, plan });
+      // An answer without a score has been judged by the version that asked it.
+      const answers = stored.map((one) => (one.score === undefined ? judgeAnswer(asked, one) : one));
+      const isOver = row.state !== 'scheduled' && row.state !== 'open';
+      contacts.push({ ...row, answers, plan: composePlan(enrolled, asked, inForce, isOver) });
     }
     return contacts;
   }

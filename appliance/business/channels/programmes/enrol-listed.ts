@@ -7,28 +7,34 @@ import type { FollowUpContract, ListVerdict } from '#cluster/contracts/programme
 import { LISTED } from '#cluster/store/store.js';
 import { Deadline } from '../../base/deadline.js';
 import { retryIfChanged } from '../../base/retry-if-changed.js';
-import { ENROLLING, planAdd, withPlan } from './enrol.js';
-import { isSampled } from './model/decide-enrolments.js';
+import { planRestart } from './contact-store.js';
+import { ENROLLING, openFacts, planAdd, withEncounters, withPlan } from './enrol.js';
+import { isFinal } from './model/codes.js';
+import { decideEnrolments, isSampled } from './model/decide-enrolments.js';
+import { windowsOf } from './model/schedule.js';
 import { followUpHints } from './model/hints.js';
 import { judgeListed } from './model/judge-listed.js';
 import type { FollowUpParts } from './parts.js';
 import type { ListedPatient } from './schemas.js';
 import { readFollowUpSettings } from './settings.js';
 
-type Judged = readonly [ListVerdict, ref?: string];
+type Judged = readonly [ListVerdict, ref?: string, stoppedId?: string | undefined];
 
 /** For all rows of one request. The panel waits 10 s. */
 const FETCH_MS = 6000;
-const EARLIER = `SELECT end_reason AS endReason, day = ? OR (ends_wall_ms > ? AND NOT is_final) AS isCurrent /* number */
-  FROM follow_up_enrolments WHERE patient_ref IN ${LISTED} AND +plan_id = ?`;
 /** Violates NOT NULL if another request has enrolled one of the patients meanwhile. */
 const ASSERT_NEW = `INSERT INTO follow_up_checks SELECT NULL, NULL, NULL FROM follow_up_enrolments
-  WHERE patient_ref IN ${LISTED} AND +plan_id = ? AND +day = ?`;
+  WHERE patient_ref IN ${LISTED} AND +plan_id = ? AND +day = ? AND end_reason IS NOT 'stopped'`;
 
-/** An opt-out or a callee's report ends a new enrolment like any other, before its first invitation. */
+/** The preview decides by the same rules as the job, so a patient whom it announces is not dropped afterwards. */
 export function enrolListed(parts: FollowUpParts): Handlers<FollowUpContract>['enrolPatients'] {
   const { store, his, patients, clock, timeZone } = parts;
-  const enrol: Handlers<FollowUpContract>['enrolPatients'] = async ({ planId, rows, isDryRun }) => {
+  const enrol: Handlers<FollowUpContract>['enrolPatients'] = async ({
+    planId,
+    rows,
+    isDryRun,
+    isSampled: takesSample,
+  }) => {
     const enrolling = (await store.read([ENROLLING])).map(withPlan).find((one) => one.planId === planId);
     if (enrolling?.plan.trigger !== 'list')
       throw badField('id', 'takes no list', followUpHints.listProgramme.en);
@@ -41,16 +47,33 @@ export function enrolListed(parts: FollowUpParts): Handlers<FollowUpContract>['e
     const judgeIndexed = async ({ patientId, name }: ListedPatient): Promise<Judged> => {
       const followed = await patients.find(his.outreach.keys.patientRef(patientId));
       if (followed === undefined) return [judgeListed(name, undefined)];
-      const { ref, mergedRefs, patient, number } = followed;
+      const { ref, patient, number } = followed;
+      const checked = await withEncounters(parts, followed);
+      const facts = await (await openFacts(parts, [checked]))(checked);
+      const earlier = facts.enrolments.filter((one) => one.planId === planId);
+      // An enrolment is identified by its day, so one that staff have ended today starts again.
+      const stopped = earlier.find((one) => one.day === day && one.endReason === 'stopped');
+      const endsWallMs = windowsOf(plan, day, nowWallMs, timeZone).at(-1)?.expiresWallMs ?? 0;
+      const candidate = { id: '', planId, plan, day, endReason: null, endsWallMs, progress: 0 };
+      const enrolments = [
+        ...facts.enrolments.filter((one) => one.planId !== planId || one.day !== day),
+        candidate,
+      ];
+      const { current } = decideEnrolments({ ...facts, enrolments }, [], nowWallMs, timeZone);
       const verdict = judgeListed(name, {
         name: patient.name,
         isInScope: hasAllClinics || (await patients.listClinics(followed)).some((one) => scope.includes(one)),
         isDeceased: patient.isDeceased === true,
         hasNumber: number !== '',
-        isSampled: isSampled(plan, planId, ref),
-        earlier: await store.read([EARLIER, day, nowWallMs, JSON.stringify([ref, ...mergedRefs]), planId]),
+        isSampled: !takesSample || isSampled(plan, planId, ref),
+        isEnrolled: earlier.some(
+          (one) => (one.day === day || one.endsWallMs > nowWallMs) && !isFinal(one.endReason),
+        ),
+        endReason: earlier.some((one) => one.endReason === 'declined')
+          ? 'declined'
+          : (current.at(-1)?.endReason ?? null),
       });
-      return verdict === 'add' ? [verdict, ref] : [verdict];
+      return verdict === 'add' ? [verdict, ref, stopped?.id] : [verdict];
     };
     const deadline = new Deadline(clock, FETCH_MS);
     // The index may lack the patient, or the correction that staff have just made in the HIS.
@@ -67,7 +90,12 @@ export function enrolListed(parts: FollowUpParts): Handlers<FollowUpContract>['e
       const enrolment = { ...enrolling, day, endReason: null, endsWallMs: nowWallMs };
       await store.write([
         [ASSERT_NEW, JSON.stringify(refs), planId, day],
-        ...refs.flatMap((ref) => planAdd(parts, settings, ref, enrolment)),
+        ...judged.flatMap(([, ref, stoppedId]) => {
+          if (ref === undefined) return [];
+          return stoppedId === undefined
+            ? planAdd(parts, settings, ref, enrolment)
+            : planRestart(stoppedId, nowWallMs);
+        }),
       ]);
     }
     return { verdicts: judged.map(([verdict]) => verdict), refs };

@@ -8,7 +8,7 @@ import { readClinicMap } from '../../patients/access/clinic-map.js';
 import { RecipientStore } from '../campaigns/recipient-store.js';
 import { SMS_FIELD } from '../sms/sms-rows.js';
 import { retryIfChanged } from '../../base/retry-if-changed.js';
-import { planEnd } from './contact-store.js';
+import { planEnd, type Contact } from './contact-store.js';
 import type { FollowedPatient } from './followed-patients.js';
 import { isFinal } from './model/codes.js';
 import {
@@ -39,7 +39,10 @@ export const withPlan = <T extends { readonly content: string }>({ content, ...r
 /** Kept small because a write blocks all others. */
 const BATCH = 50;
 const CHECKS = `SELECT kind, key, c.wall_ms AS wallMs, o.sealed FROM follow_up_checks c
-  LEFT JOIN sms_opt_outs o ON o.number_hash = c.key ORDER BY kind, key, c.wall_ms LIMIT ${String(BATCH)}` as const;
+  LEFT JOIN sms_opt_outs o ON o.number_hash = c.key`;
+const FIRST_BATCH = `ORDER BY kind, key, c.wall_ms LIMIT ${String(BATCH)}` as const;
+const OF_PATIENTS =
+  `${CHECKS} WHERE kind IN ('patient', 'number') AND key IN ${LISTED} ${FIRST_BATCH}` as const;
 const OF_CHECKS = '(kind, key, wall_ms) IN (SELECT value ->> 0, value ->> 1, value ->> 2 FROM json_each(?1))';
 /** Violates NOT NULL if the other node has handled one of the checks, perhaps with newer data. */
 const ASSERT_PENDING = `INSERT INTO follow_up_checks SELECT NULL, NULL, NULL
@@ -126,10 +129,46 @@ async function findReported(
   return reports.some(({ phoneKey }) => used.includes(phoneKey ?? '')) ? 'wrongNumber' : undefined;
 }
 
-interface CheckedPatient extends FollowedPatient {
+export interface CheckedPatient extends FollowedPatient {
   readonly encounters: readonly Encounter[];
   /** The card's number and those of the encounters. */
   readonly numbers: readonly string[];
+}
+
+export async function withEncounters(
+  { patients }: FollowUpParts,
+  one: FollowedPatient,
+): Promise<CheckedPatient> {
+  const encounters = await patients.listEncounters(one);
+  const numbers = [one.number, ...encounters.map((encounter) => patients.numberOf(encounter))];
+  return { ...one, encounters, numbers: numbers.filter(Boolean) };
+}
+
+/** Returns a function that gathers what decides the enrolments of one of these patients. */
+export async function openFacts(parts: FollowUpParts, checked: readonly CheckedPatient[]) {
+  const { store, patients } = parts;
+  const [clinicMap, optedOut] = await Promise.all([
+    readClinicMap(parts),
+    new RecipientStore(parts).filterDoNotContact(checked.flatMap(({ numbers }) => numbers)),
+  ]);
+  return async (followed: CheckedPatient): Promise<PatientFacts> => {
+    const { ref, mergedRefs, patient, number, encounters } = followed;
+    const [enrolments, reported] = await Promise.all([
+      store.read([ENROLMENTS, JSON.stringify([ref, ...mergedRefs])]),
+      findReported(parts, followed),
+    ]);
+    return {
+      isDeceased: patient.isDeceased === true,
+      isOptedOut: optedOut.has(number),
+      optedOutEncounters: encounters
+        .filter((one) => optedOut.has(patients.numberOf(one)))
+        .map(({ id }) => id),
+      reported,
+      clinicMap,
+      encounters,
+      enrolments: enrolments.map(withPlan),
+    };
+  };
 }
 
 async function listPatients(
@@ -146,13 +185,7 @@ async function listPatients(
   }
   const found = await Promise.all([...refs].map((ref) => patients.find(ref)));
   const distinct = new Map(found.flatMap((one) => (one === undefined ? [] : [[one.ref, one] as const])));
-  return Promise.all(
-    [...distinct.values()].map(async (one) => {
-      const encounters = await patients.listEncounters(one);
-      const numbers = [one.number, ...encounters.map((encounter) => patients.numberOf(encounter))];
-      return { ...one, encounters, numbers: numbers.filter(Boolean) };
-    }),
-  );
+  return Promise.all([...distinct.values()].map((one) => withEncounters(parts, one)));
 }
 
 /** Starts the channels again for each invitation that has gone, or would go, to a number that is no longer the patient's. */
@@ -174,40 +207,25 @@ async function planReinvitations(
   });
 }
 
-/** @returns Whether more checks may be waiting. */
-async function handleBatch(parts: FollowUpParts): Promise<boolean> {
+/** @returns Whether the query has found any checks. */
+async function handleBatch(
+  parts: FollowUpParts,
+  readChecks: () => Promise<readonly Check[]>,
+): Promise<boolean> {
   const { store, his, patients, clock, timeZone } = parts;
-  const checks = await store.read([CHECKS]);
+  const checks = parts.isServing() ? await readChecks() : [];
   if (checks.length === 0 || !(await patients.load())) return false;
   await his.outreach.catchUp();
-  const [rows, settings, changed, clinicMap] = await Promise.all([
+  const [rows, settings, changed] = await Promise.all([
     store.read([ENROLLING]),
     readFollowUpSettings(parts),
     listPatients(parts, checks),
-    readClinicMap(parts),
   ]);
   const plans = rows.map(withPlan);
-  const optedOut = await new RecipientStore(parts).filterDoNotContact(
-    changed.flatMap(({ numbers }) => numbers),
-  );
+  const readFacts = await openFacts(parts, changed);
   const planPatient = async (followed: CheckedPatient): Promise<readonly Statement[]> => {
-    const { ref, mergedRefs, patient, number, encounters } = followed;
-    const [enrolments, reported] = await Promise.all([
-      store.read([ENROLMENTS, JSON.stringify([ref, ...mergedRefs])]),
-      findReported(parts, followed),
-    ]);
-    const facts = {
-      isDeceased: patient.isDeceased === true,
-      isOptedOut: optedOut.has(number),
-      optedOutEncounters: encounters
-        .filter((one) => optedOut.has(patients.numberOf(one)))
-        .map(({ id }) => id),
-      reported,
-      clinicMap,
-      encounters,
-      enrolments: enrolments.map(withPlan),
-    };
-    const { added, current } = decideEnrolments(facts, plans, nowOf(clock), timeZone);
+    const { ref } = followed;
+    const { added, current } = decideEnrolments(await readFacts(followed), plans, nowOf(clock), timeZone);
     return [
       ...added.flatMap((enrolment) => planAdd(parts, settings, ref, enrolment)),
       ...current.flatMap(({ id, endReason }) => planEnd(id, endReason, nowOf(clock))),
@@ -226,10 +244,39 @@ async function handleBatch(parts: FollowUpParts): Promise<boolean> {
     [`DELETE FROM follow_up_checks WHERE ${OF_CHECKS}`, handled],
     ...statements,
   ]);
-  return checks.length === BATCH;
+  return true;
 }
 
-/** Resolves once the enrolments reflect the patient index and the opt-outs. Call it before contacting a patient. */
+/** Empties the queue of checks, which may take minutes. Only the job calls this. */
 export async function updateEnrolments(parts: FollowUpParts): Promise<void> {
-  while (parts.isServing() && (await retryIfChanged(() => handleBatch(parts))));
+  const readChecks = () => parts.store.read([`${CHECKS} ${FIRST_BATCH}` as const]);
+  while (await retryIfChanged(() => handleBatch(parts, readChecks)));
+}
+
+/** Handles only the checks of these patients and their numbers. */
+async function updatePatients(parts: FollowUpParts, refs: readonly string[]): Promise<void> {
+  const { store, patients, dataKey } = parts;
+  const found = await Promise.all(refs.map((ref) => patients.find(ref)));
+  const keys = found.flatMap((one) =>
+    one ? [one.ref, ...one.mergedRefs, ...dataKey.hashes(one.number)] : [],
+  );
+  const readChecks = () => store.read([OF_PATIENTS, JSON.stringify([...refs, ...keys])]);
+  while (await retryIfChanged(() => handleBatch(parts, readChecks)));
+}
+
+/** Reads contacts after any death, readmission or opt-out of their own patients has been applied to them. */
+export async function listCurrent(
+  parts: FollowUpParts,
+  ...condition: Statement
+): Promise<readonly Contact[]> {
+  const isPending = (await parts.store.read(['SELECT 1 FROM follow_up_checks LIMIT 1'])).length > 0;
+  const updated = new Set<string>();
+  // The job may handle a check at any moment, so only a reading after the update counts. It may find other patients.
+  for (;;) {
+    const contacts = await parts.contacts.list(...condition);
+    const refs = contacts.map(({ patientRef }) => patientRef).filter((ref) => !updated.has(ref));
+    if (!isPending || refs.length === 0) return contacts;
+    await updatePatients(parts, refs);
+    for (const ref of refs) updated.add(ref);
+  }
 }

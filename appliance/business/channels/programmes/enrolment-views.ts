@@ -1,4 +1,4 @@
-/** What the managers of a plan see of its patients, and the outcomes of all plans. */
+/** What the staff of a plan's department see of its patients, and the outcomes of all plans. */
 import { addDays, dayOf, isDay, listDays, periodOf, weekdayOf, type Days } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
@@ -13,7 +13,7 @@ import type { DataContext, ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { admit, findRefs, readClinicMap } from '../../patients/access/index.js';
 import { LIST_REPORT_PREFIX } from '../call-lists/callee-reports.js';
-import { ContactStore, planEnd } from './contact-store.js';
+import { ContactStore, planEnd, planRestart } from './contact-store.js';
 import { findManaged, manages } from './model/roles.js';
 import { getPlan, outreachOf } from './plans.js';
 import type {
@@ -158,6 +158,26 @@ export async function stopEnrolment(context: DataContext, actor: Actor, id: stri
 }
 
 /**
+ * Continues an enrolment that staff have ended, with the questionnaires that have not expired.
+ * @returns The patient's ref.
+ * @throws PANEL_NOT_FOUND, PANEL_BAD_REQUEST
+ */
+export async function restartEnrolment(context: DataContext, actor: Actor, id: string): Promise<string> {
+  const patientRef = await getPatientRef(context, actor, id);
+  const nowWallMs = nowOf(context.clock);
+  const possible = await context.store.read([
+    `SELECT 1 FROM follow_up_enrolments e JOIN follow_up_plans p ON p.id = e.plan_id JOIN follow_up_versions v ON v.id = e.version_id
+      WHERE e.id = ? AND IFNULL(end_reason, 'stopped') = 'stopped' AND enrols_since_wall_ms IS NOT NULL
+        AND (ends_wall_ms > ? OR content ->> 'everyDays' IS NOT NULL)`,
+    id,
+    nowWallMs,
+  ]);
+  if (possible.length === 0) throw badField('id', 'cannot be started again', followUpHints.notRestartable.en);
+  await context.store.write(planRestart(id, nowWallMs));
+  return patientRef;
+}
+
+/**
  * Withdraws what callees have said about the patient of an enrolment, whose programmes then continue.
  * @returns The patient's ref.
  * @throws PANEL_NOT_FOUND
@@ -170,14 +190,16 @@ export async function withdrawReports(context: DataContext, actor: Actor, id: st
   return patientRef;
 }
 
-/** Lists the running programmes of the actor's departments in which staff enrol the patients. */
+/** Lists the programmes of the actor's departments whose patients the staff see or enrol. */
 export async function listOpenLists({ store }: DataContext, actor: Actor) {
-  return store.readLatest([
-    `SELECT p.id, content ->> 'name' AS name /* string */ FROM follow_up_plans p JOIN follow_up_versions v ON v.id = version_id
-      WHERE enrols_since_wall_ms IS NOT NULL AND content ->> 'trigger' = 'list'
+  const rows = await store.readLatest([
+    `SELECT p.id, content ->> 'name' AS name /* string */,
+        enrols_since_wall_ms IS NOT NULL AND content ->> 'trigger' = 'list' AS takesList /* number */
+      FROM follow_up_plans p JOIN follow_up_versions v ON v.id = version_id WHERE (takesList OR ${IS_CLINICAL})
         AND (?1 IS NULL OR content ->> 'department' IN (SELECT value FROM json_each(?1))) ORDER BY p.rowid`,
     scopeOf(actor),
   ]);
+  return rows.map((row) => ({ ...row, takesList: row.takesList === 1 }));
 }
 
 /**
@@ -190,6 +212,7 @@ export async function enrolPatients(
   planId: string,
   patients: readonly ListedPatient[],
   purpose: 'checkList' | 'enrolPatients',
+  isSampled = false,
 ): Promise<readonly ListVerdict[]> {
   const work = outreachOf(await getPlan(context, actor, planId));
   const business = admit(
@@ -202,7 +225,8 @@ export async function enrolPatients(
   for (let at = 0; at < patients.length; at += LIST_SLICE) {
     const rows = patients.slice(at, at + LIST_SLICE);
     verdicts.push(
-      ...(await business('enrolPatients', { planId, rows, isDryRun: purpose === 'checkList' })).verdicts,
+      ...(await business('enrolPatients', { planId, rows, isSampled, isDryRun: purpose === 'checkList' }))
+        .verdicts,
     );
   }
   return verdicts;

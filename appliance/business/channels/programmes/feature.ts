@@ -14,7 +14,7 @@ import { questionnaireHandlers, supplyContacts } from './agent-calls.js';
 import { continueCall } from './call/continue-call.js';
 import { ContactStore } from './contact-store.js';
 import { enrolListed } from './enrol-listed.js';
-import { updateEnrolments } from './enrol.js';
+import { listCurrent, updateEnrolments } from './enrol.js';
 import { FollowedPatients } from './followed-patients.js';
 import { handleDueContacts, INVITATION_KEY } from './invite.js';
 import { serveLinkPage } from './link-page.js';
@@ -25,7 +25,7 @@ import { tallyAnswers } from './tally.js';
 const PAUSE_MS = 1000;
 /** How often the job looks whether the hold after a promotion or a restore has ended. */
 const HELD_MS = 15_000;
-const NEXT_DUE = `SELECT iif(EXISTS (SELECT 1 FROM follow_up_checks UNION ALL SELECT 1 FROM follow_up_untallied), 0,
+const NEXT_DUE = `SELECT iif(EXISTS (SELECT 1 FROM follow_up_checks UNION ALL SELECT 1 FROM programme_untallied), 0,
   (SELECT MIN(due_wall_ms) FROM follow_up_contacts WHERE due_wall_ms IS NOT NULL)) AS due`;
 
 export class FollowUpFeature implements Feature {
@@ -61,7 +61,7 @@ export class FollowUpFeature implements Feature {
       {
         name: 'follow-up',
         scope: 'site',
-        topics: ['follow_up_checks', 'follow_up_contacts'],
+        topics: ['follow_up_checks', 'follow_up_contacts', 'survey_responses'],
         pauseMs: PAUSE_MS,
         run: () => this.#run(),
       },
@@ -75,9 +75,8 @@ export class FollowUpFeature implements Feature {
     );
     if (invitations.length === 0) return next(entries);
     await this.parts.his.outreach.indexMessages();
-    await updateEnrolments(this.parts);
     const contactIds = JSON.stringify(invitations.map(({ contactId }) => contactId));
-    const contacts = await this.parts.contacts.list(`c.id IN ${LISTED}`, contactIds);
+    const contacts = await listCurrent(this.parts, `c.id IN ${LISTED}`, contactIds);
     const bars = new Map<string, SendBar>();
     for (const { id, contactId } of invitations) {
       const contact = contacts.find((one) => one.id === contactId);
@@ -92,10 +91,11 @@ export class FollowUpFeature implements Feature {
     const [row] = await parts.store.readReplica([NEXT_DUE]);
     const dueWallMs = Number(row?.due ?? IDLE);
     if (dueWallMs > parts.clock.wallMs()) return dueWallMs;
-    if (!(await parts.patients.load())) return IDLE;
+    // A survey after a call or chat needs no patient index.
+    if (!(await parts.patients.load())) return (await tallyAnswers(parts, false)) ? AGAIN : IDLE;
     await updateEnrolments(parts);
     const wereDue = await retryIfChanged(() => handleDueContacts(parts));
-    const hasTallied = await tallyAnswers(parts);
+    const hasTallied = await tallyAnswers(parts, true);
     // The replica may not have the latest work yet, so only an overdue contact that is left alone counts as held.
     return wereDue || hasTallied || dueWallMs === 0 ? AGAIN : parts.clock.wallMs() + HELD_MS;
   }

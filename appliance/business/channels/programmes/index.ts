@@ -1,9 +1,14 @@
-/** The follow-up service, as the panel uses it. */
+/** Programmes, as the panel uses them. */
+export { listResponses } from './after-contact/read-responses.js';
+export { countUnsentLinks } from './after-contact/survey-links.js';
+export { readSurveySettings, saveSurveySettings, sendsLinks } from './after-contact/survey-settings.js';
+export { listRemarks, readAllResults, readResults } from './results/read-results.js';
 export {
   enrolPatients,
   listEnrolments,
   listOpenLists,
   readOutcomes,
+  restartEnrolment,
   stopEnrolment,
   viewEnrolment,
   withdrawReports,

@@ -13,6 +13,7 @@ import type { Question } from '#cluster/schema/questionnaire.js';
 import type { FormResponse } from '#cluster/rules/surveys/form.js';
 import { answer, decline, findCurrent, verify } from './answers.js';
 import { stepOf, type Respondent } from './model/step.js';
+import { readHospitalName } from '../../base/number-plan-source.js';
 import { retryIfChanged } from '../../base/retry-if-changed.js';
 import { hashLink } from './link-tokens.js';
 import { PAGE_TEXTS, shortName } from './patient-texts.js';
@@ -40,32 +41,28 @@ fieldset label{margin:0 0 8px;padding:12px;border:1px solid #8a9797;border-radiu
 summary{color:#566364;font-size:14px}
 [role=alert]{font-weight:600}`;
 
-function pageOf(status: number, language: Language, content: string, hasSwitch = false): FormResponse {
-  const { title, footer } = PAGE_TEXTS[language];
-  const options = { hasSwitch, style: STYLE };
-  return {
-    status,
-    html: renderFrame(language, { title, emergency: footer }, `<h1>${title}</h1>${content}`, options),
-  };
+interface Page {
+  readonly status: number;
+  readonly content: string;
+  readonly hasSwitch?: boolean;
 }
 
 /** @param notice HTML that precedes the message. */
-function messagePage(message: keyof typeof STATUSES, language: Language, notice = ''): FormResponse {
+function messagePage(message: keyof typeof STATUSES, language: Language, notice = ''): Page {
   const role = message === 'emergency' || message === 'unavailable' ? 'alert' : 'status';
-  return pageOf(
-    STATUSES[message],
-    language,
-    `${notice}<p role="${role}">${PAGE_TEXTS[language][message]}</p>`,
-  );
+  return {
+    status: STATUSES[message],
+    content: `${notice}<p role="${role}">${PAGE_TEXTS[language][message]}</p>`,
+  };
 }
 
-function identifyPage(name: string, isWrong: boolean, language: Language, notice: string): FormResponse {
+function identifyPage(name: string, isWrong: boolean, language: Language, notice: string): Page {
   const words = PAGE_TEXTS[language];
   const content = `${notice}<p>${words.identify.split('{name}').join(escapeHtml(name))}</p>
 ${isWrong ? `<p role="alert">${words.wrong}</p>` : ''}<form method="post" autocomplete="off">
 <label>${words.birthDate}<input name="birth" required inputmode="numeric" maxlength="20"></label>
 <button>${words.next}</button></form>`;
-  return pageOf(isWrong ? 400 : 200, language, content, true);
+  return { status: isWrong ? 400 : 200, content, hasSwitch: true };
 }
 
 function renderInput(question: Question, language: Language): string {
@@ -84,14 +81,14 @@ function renderInput(question: Question, language: Language): string {
   return (kind === 'choice' ? choices : choices.toReversed()).join('');
 }
 
-function questionPage(asked: Question, { secret, language }: Respondent, notice: string): FormResponse {
+function questionPage(asked: Question, { secret, language }: Respondent, notice: string): Page {
   const words = PAGE_TEXTS[language];
   const question = `<input type="hidden" name="question" value="${asked.id}">
 <fieldset><legend id="question">${escapeHtml(textIn(asked.texts, language))}</legend>${renderInput(asked, language)}</fieldset>
 <button>${words.next}</button>`;
   const content = `${notice}${formOf(secret, question, 'autocomplete="off"')}
 <details><summary>${words.decline}</summary>${formOf(secret, `<button name="decline">${words.declineConfirm}</button>`)}</details>`;
-  return pageOf(200, language, content);
+  return { status: 200, content };
 }
 
 /** Turns a date such as `1950.5.17` into `19500517`. */
@@ -102,7 +99,7 @@ async function visit(
   token: string,
   form: URLSearchParams,
   respondent: Respondent,
-): Promise<FormResponse> {
+): Promise<Page> {
   const { language } = respondent;
   let contact = await findCurrent(parts, 'token_hash = ?', await hashLink(parts, token));
   if (contact === undefined) return messagePage('closed', language);
@@ -137,15 +134,25 @@ export async function serveLinkPage(
   request: Readonly<Record<'token' | 'body' | 'language', string>>,
 ): Promise<FormResponse> {
   const language = request.language.startsWith('en') ? 'en' : 'zh';
-  if (!parts.isServing()) return messagePage('unavailable', language);
   const form = new URLSearchParams(request.body);
   const secret = form.has('birth') ? randomBytes(16).toString('base64url') : (form.get('session') ?? '');
+  let page = messagePage('unavailable', language);
+  let hospital = '';
   try {
-    return await retryIfChanged(() =>
-      visit(parts, request.token, form, { channel: 'link', secret, language }),
-    );
+    hospital = await readHospitalName(parts.store, language);
+    if (parts.isServing())
+      page = await retryIfChanged(() =>
+        visit(parts, request.token, form, { channel: 'link', secret, language }),
+      );
   } catch (error) {
     parts.log.warn({ err: error }, 'cannot serve a follow-up questionnaire');
-    return messagePage('unavailable', language);
   }
+  const { status, content, hasSwitch = false } = page;
+  const words = PAGE_TEXTS[language];
+  const title = hospital === '' ? words.title : `${escapeHtml(hospital)} · ${words.questionnaire}`;
+  const frame = { title, emergency: words.footer };
+  return {
+    status,
+    html: renderFrame(language, frame, `<h1>${title}</h1>${content}`, { hasSwitch, style: STYLE }),
+  };
 }

@@ -33,6 +33,7 @@ export function draftInvitation(
 export const PAGE_TEXTS = {
   zh: {
     title: '医院问卷',
+    questionnaire: '问卷',
     identify: '这份问卷是给 {name} 的。为保护隐私，请输入这位患者的出生日期。',
     birthDate: '出生日期（8 位数字，如 19650308）',
     wrong: '出生日期不符。请确认填写的是短信中这位患者的出生日期。',
@@ -56,6 +57,7 @@ export const PAGE_TEXTS = {
   },
   en: {
     title: 'Hospital questionnaire',
+    questionnaire: 'Questionnaire',
     identify:
       "This questionnaire is for {name}. To protect their privacy, please enter this patient's date of birth.",
     birthDate: 'Date of birth (8 digits, such as 19650308)',

@@ -1,4 +1,4 @@
-/** Edits and approves plans. A draft never reaches a patient, and a patient keeps the version that enrolled them. */
+/** Edits and approves plans. A draft never reaches a patient, and the next contact of every patient uses the version in force. */
 import { lastDays, periodOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
@@ -17,6 +17,8 @@ import { hasLink } from '../campaigns/campaign-messages.js';
 import { OBSTACLE_HINTS, type Obstacle } from '../campaigns/model/obstacles.js';
 import { readSmsObstacles } from '../sms/preview-sms.js';
 import { findPlanProblem, isClinical, listObstacles, needsClinician, wordingOf } from './model/plan.js';
+import { isRated } from './model/anonymity.js';
+import { continueSeries } from './model/versions.js';
 import { manages } from './model/roles.js';
 import { draftInvitation } from './patient-texts.js';
 import { readFollowUpSettings } from './settings.js';
@@ -104,6 +106,21 @@ async function getRow(context: ServiceContext, actor: Actor, id: string): Promis
   return row;
 }
 
+/** Like `getPlan`, but returns undefined instead of throwing. */
+export async function findPlan(context: ServiceContext, actor: Actor, id: string): Promise<Plan | undefined> {
+  const row = await findRow(context, id);
+  return row !== undefined && manages(actor, ownerOf(row)) ? parsePlan(row.content ?? row.draft) : undefined;
+}
+
+/** @throws PANEL_BAD_REQUEST if a department that the programme rates would learn who has said what. */
+async function checkAnonymity(context: ServiceContext, plan: Plan): Promise<void> {
+  const map = await readClinicMap(context);
+  if (isRated(map, plan, plan.lowScoreDepartment ?? plan.department))
+    throw badField('lowScoreDepartment', 'is rated by this programme', followUpHints.unratedDepartment.en);
+  if (plan.channels.includes('agent') && isRated(map, plan, plan.department))
+    throw badField('channels', 'would have the rated department ask', followUpHints.unratedCallers.en);
+}
+
 /** Returns the version in force, or else the draft. @throws PANEL_NOT_FOUND */
 export async function getPlan(context: ServiceContext, actor: Actor, id: string): Promise<Plan> {
   const { content, draft } = await getRow(context, actor, id);
@@ -127,11 +144,19 @@ export async function listPlans(context: ServiceContext, actor: Actor): Promise<
     .map(({ id, revision, draft, authors, content, version, approvedBy, approvedWallMs, isEnrolling }) => ({
       id,
       revision,
-      draft: parsePlan(draft),
+      // The corrections of the version in force must not be claimed again for the next edit.
+      draft: { ...parsePlan(draft), ...(draft === content && { corrections: [] }) },
       needsApproval: draft !== content,
       isAuthor: (JSON.parse(authors) as string[]).includes(actor.accountId),
       approved:
-        version === null ? null : { version, by: accounts.nameOf(approvedBy), wallMs: approvedWallMs },
+        version === null
+          ? null
+          : {
+              version,
+              by: accounts.nameOf(approvedBy),
+              wallMs: approvedWallMs,
+              questions: parsePlan(content ?? draft).questions,
+            },
       isEnrolling: isEnrolling === 1,
       lacksClinics: lacksClinics(map, outreachOf(parsePlan(content ?? draft))),
       obstacle: obstacleOf(parsePlan(content ?? draft)),
@@ -147,7 +172,7 @@ export async function savePlan(
   context: ServiceContext,
   actor: Actor,
   id: string,
-  { revision, ...plan }: EditedPlan,
+  { revision, corrections: claimed = [], ...plan }: EditedPlan,
 ): Promise<void> {
   checkKnownDepartment(context.directory(), plan.department);
   if (!manages(actor, plan.department))
@@ -158,15 +183,24 @@ export async function savePlan(
   const { departments } = context.directory();
   if (!isClinical(plan) && !departments.some((one) => one.id === plan.lowScoreDepartment))
     throw badField('lowScoreDepartment', 'is not valid', followUpHints.lowScores.en);
+  await checkAnonymity(context, plan);
   const linked = plan.questions.findIndex((question) => wordingOf(question).some((text) => hasLink(text)));
   if (linked >= 0 && !isClinical(plan))
     throw badField(`questions.${String(linked)}.texts.zh`, 'contains a link', followUpHints.noLink.en);
   const { content = null } = revision > 0 ? await getRow(context, actor, id) : {};
   if (content !== null && isClinical(parsePlan(content)) !== isClinical(plan))
     throw badField('purpose', 'cannot be changed', followUpHints.samePurpose.en);
-  // Release 1.3 expects options in every question.
-  const questions = plan.questions.map((question) => ({ options: [], ...question }));
-  const draft = JSON.stringify({ ...plan, questions, owner: 'department' });
+  const { series, corrections } = continueSeries(
+    content === null ? { questions: [] } : parsePlan(content),
+    plan,
+    claimed,
+  );
+  const draft = JSON.stringify({
+    ...plan,
+    ...(corrections.length > 0 && { corrections }),
+    ...(Object.keys(series).length > 0 && { series }),
+    owner: 'department',
+  });
   await context.store.write([[SAVE, id, revision, draft, nowOf(context.clock), actor.accountId]]);
   if ((await findRow(context, id))?.draft !== draft) throw requestErrors.PANEL_CONFLICT({ what: 'the plan' });
 }
@@ -181,6 +215,7 @@ async function putInForce(
   const draft = parsePlan(content);
   const work = { ...outreachOf(draft), owner: 'department' } as const;
   admit(context, 'approvePlan', { actor, map: await readClinicMap(context), work }, { subject: id });
+  await checkAnonymity(context, draft);
   const canStart = mayEnrol(await findObstacle(context, draft));
   const [versionId, nowWallMs] = [context.nextId(), nowOf(context.clock)];
   const proof = prove(context.dataKey, 'follow_up_versions', {
@@ -199,7 +234,7 @@ async function putInForce(
 }
 
 /**
- * Puts the draft in force for the patients who are enrolled from now on, and returns the number of its version.
+ * Puts the draft in force, and returns the number of its version.
  * @param revision The one that the clinician has read.
  * @param checkSecondPerson Throws unless the actor counts as a second person to these authors.
  * @throws PANEL_NOT_FOUND, PANEL_BAD_REQUEST, PANEL_CONFLICT, PATIENT_CLINICS_NOT_MAPPED, PATIENT_OTHER_DEPARTMENT

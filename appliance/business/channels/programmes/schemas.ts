@@ -16,6 +16,9 @@ import {
 } from './model/codes.js';
 import { followUpHints } from './model/hints.js';
 
+export * from './after-contact/schemas.js';
+export * from './results/schemas.js';
+
 const count = (minimum: number, maximum: number) =>
   Type.Integer({
     minimum,
@@ -68,6 +71,13 @@ const PlanFields = Type.Object(
     /** A patient who has answered nothing in the end becomes a task. */
     reportsUnreached: Type.Optional(flag),
     ...QuestionnaireFields,
+    /** The IDs of the questions whose new wording only corrects the spelling, so that their results continue. */
+    corrections: Type.Optional(
+      Type.Array(text(32, requestHints.listedValue.en), {
+        maxItems: 20,
+        description: requestHints.values.en,
+      }),
+    ),
   },
   strict,
 );
@@ -93,7 +103,14 @@ export const PlanView = frozen(
     }),
     obstacle: nullable(Type.Enum(OBSTACLES, { description: 'What the HIS or one of its channels lacks.' })),
     isAuthor: Type.Boolean({ description: 'The account has edited the draft, and so cannot approve it.' }),
-    approved: nullable(Type.Object({ version: Type.Integer(), by: Type.String(), wallMs: Type.Number() })),
+    approved: nullable(
+      Type.Object({
+        version: Type.Integer(),
+        by: Type.String(),
+        wallMs: Type.Number(),
+        questions: QuestionnaireFields.questions,
+      }),
+    ),
     isEnrolling: Type.Boolean(),
     patients: Type.Integer({ description: 'How many are being followed.' }),
   }),

@@ -23,8 +23,9 @@ export interface Answer {
   readonly questionId: string;
   /** The value of a choice, a number, or free text. Empty if the question was skipped. */
   readonly value: string;
-  /** Triage's verdict on free text, or on an option that it has read as an emergency. */
+  /** As triage or the limits have judged it. Default: what the question makes of the value. */
   readonly level?: AnswerLevel;
+  readonly score?: number;
 }
 
 export interface AnswerLine {
@@ -121,20 +122,20 @@ export function progressOf(
   const lines: AnswerLine[] = [];
   let next = questions[0];
   let score = 0;
-  for (const { value, level: judged } of answers) {
+  for (const { value, level: judged, score: scored } of answers) {
     if (next === undefined) break;
     const effect = effectOf(next, value);
     const level = judged ?? effect.level;
     const answer = answerText(next, value, language);
     if (value !== '') lines.push({ id: next.id, question: textIn(next.texts, language), answer, level });
-    score += effect.score;
-    const target = level === 'emergency' ? END : effect.next;
+    score += scored ?? effect.score;
+    const target = effect.next;
     next =
       target === undefined
         ? questions[questions.indexOf(next) + 1]
         : questions.find(({ id }) => id === target);
   }
   const has = (wanted: AnswerLevel): boolean => lines.some(({ level }) => level === wanted);
-  if (has('emergency')) return { next, lines, score, level: 'emergency' };
+  if (has('emergency')) return { next: undefined, lines, score, level: 'emergency' };
   return { next, lines, score, level: has('worrying') || score >= worryingScore ? 'worrying' : 'normal' };
 }

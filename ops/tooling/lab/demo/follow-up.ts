@@ -70,7 +70,7 @@ const PLANS = {
     days: [0],
     channels: ['agent'],
   }),
-  'demo-stay': adopt('example-inpatient', { lowScoreDepartment: DEPARTMENT }),
+  'demo-stay': adopt('example-inpatient', { lowScoreDepartment: 'complaints' }),
 };
 
 /** Chooses the first option, except for a leaking wound. */

@@ -4,7 +4,7 @@ import * as campaigns from '#appliance/business/channels/campaigns/index.js';
 import * as chat from '#appliance/business/channels/chat/index.js';
 import * as sms from '#appliance/business/channels/sms/index.js';
 import * as surge from '#appliance/business/channels/surge/index.js';
-import * as surveys from '#appliance/business/channels/programmes/after-contact/index.js';
+import * as surveys from '#appliance/business/channels/programmes/index.js';
 import { readReportRelease, saveReportRelease } from '#appliance/business/patients/access/index.js';
 import * as consents from '#appliance/business/patients/consents/index.js';
 import * as models from '#appliance/business/patients/models/index.js';

@@ -1,5 +1,5 @@
 /** Gives a satisfaction programme three to four months of answers. Their stays are invented, so the figures are written here too. */
-import { figureKeyOf } from '#appliance/business/channels/programmes/model/figure-key.js';
+import { seriesOf } from '#appliance/business/channels/programmes/model/versions.js';
 import type { Plan } from '#appliance/business/channels/programmes/schemas.js';
 import { addDays, dayOf, periodOf } from '#cluster/base/calendar.js';
 import { seededRng } from '#cluster/base/rng.js';
@@ -33,9 +33,9 @@ const CONTACTS = `INSERT OR IGNORE INTO follow_up_contacts
     (id, enrolment_id, day, state, step, channel, answer_count, sealed, opens_wall_ms, expires_wall_ms, changed_wall_ms)
   SELECT value ->> 'id', value ->> 'id', 0, iif(value ->> 'sealed' IS NULL, 'missed', 'answered'), 1, value ->> 'channel',
     json_array_length(value, '$.figures'), value ->> 'sealed', value ->> 'wallMs', value ->> 'wallMs', value ->> 'wallMs' FROM json_each(?)`;
-const FIGURES = `INSERT OR IGNORE INTO follow_up_figures
+const FIGURES = `INSERT OR IGNORE INTO programme_figures
   SELECT ?2, figure.value ->> 0, stay.value ->> 'wallMs', stay.value ->> 'id', figure.value ->> 1, figure.value ->> 1,
-    stay.value ->> '$.rated[0]', stay.value ->> '$.rated[1]', stay.value ->> '$.rated[2]'
+    stay.value ->> '$.rated[0]', stay.value ->> '$.rated[1]', stay.value ->> '$.rated[2]', NULL
   FROM json_each(?1) stay, json_each(stay.value, '$.figures') figure`;
 
 export async function addSatisfaction(
@@ -75,7 +75,7 @@ export async function addSatisfaction(
       ...stay,
       channel: draw() < 0.55 ? 'link' : 'call',
       sealed: dataKey.encrypt('follow_up_contacts.sealed', JSON.stringify(answers)),
-      figures: ratings.map(({ question, value }) => [figureKeyOf(question), value]),
+      figures: ratings.map(({ question, value }) => [seriesOf({ questions }, question), value]),
       rated: [department, ward, doctors[at % doctors.length] ?? ''].map((name) => `${name}^${name}`),
     };
   });
@@ -84,7 +84,7 @@ export async function addSatisfaction(
     [ENROLMENTS, json, planId],
     [CONTACTS, json],
     [FIGURES, json, planId],
-    ["DELETE FROM follow_up_untallied WHERE contact_id LIKE 'demo-stay-%'"],
+    ["DELETE FROM programme_untallied WHERE contact_id LIKE 'demo-stay-%'"],
     ["DELETE FROM follow_up_checks WHERE key LIKE 'demo-stay-%'"],
   ]);
 }

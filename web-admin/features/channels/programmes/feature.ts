@@ -3,8 +3,19 @@ import { messages } from './messages.js';
 import { followUpErrors } from './errors.js';
 import { resultRoutes } from './result-routes.js';
 import { routes } from './routes.js';
+import { surveyRoutes } from './survey-routes.js';
 
-const NEEDS = ['context', 'identity', 'live', 'operations', 'workers'] as const;
+const NEEDS = [
+  'clock',
+  'connector',
+  'context',
+  'hooks',
+  'identity',
+  'live',
+  'operations',
+  'records',
+  'workers',
+] as const;
 export type Parts = PartsOf<typeof NEEDS>;
 
 /** The default survey runs as soon as the web chat does. */
@@ -12,7 +23,7 @@ const HAS_QUESTIONNAIRES = `SELECT 1 FROM follow_up_plans UNION ALL SELECT 1 FRO
   UNION ALL SELECT 1 FROM config_versions WHERE kind IN ('surveys', 'chat')`;
 
 export const programmes = defineFeature(NEEDS, {
-  routes: { ...routes, ...resultRoutes },
+  routes: { ...routes, ...resultRoutes, ...surveyRoutes },
   messages,
   hooks: () => ({
     inUse: {

@@ -4,9 +4,16 @@ import type { Actor } from '#appliance/business/base/model/actor.js';
 import { enrolPatients } from '#appliance/business/channels/programmes/index.js';
 import { followUpHints } from '#appliance/business/channels/programmes/model/hints.js';
 import { ListedPatient } from '#appliance/business/channels/programmes/schemas.js';
+import { LIST_SKIPS } from '#cluster/contracts/programmes.js';
 import { runImport, type ImportCall } from '#web-admin/http/run-import.js';
 
-export function importPatients(context: ServiceContext, actor: Actor, planId: string, call: ImportCall) {
+export function importPatients(
+  context: ServiceContext,
+  actor: Actor,
+  planId: string,
+  isSampled: boolean,
+  call: ImportCall,
+) {
   return runImport(call, {
     schema: ListedPatient,
     fields: {
@@ -21,12 +28,13 @@ export function importPatients(context: ServiceContext, actor: Actor, planId: st
           name,
         }),
       );
-      const verdicts = await enrolPatients(context, actor, planId, patients, 'checkList');
+      const verdicts = await enrolPatients(context, actor, planId, patients, 'checkList', isSampled);
       const seen = new Set<string>();
       return rows.map(({ line, value: { patientId } }, at) => {
         const verdict = seen.has(patientId) ? 'repeatedPatient' : (verdicts[at] ?? 'unknown');
         seen.add(patientId);
-        if (verdict === 'add' || verdict === 'unchanged') return verdict;
+        if (verdict === 'add') return verdict;
+        if (LIST_SKIPS.some((one) => one === verdict)) return { skipped: followUpHints[verdict] };
         report(line, 'patientId', followUpHints[verdict].en);
         return 'add';
       });

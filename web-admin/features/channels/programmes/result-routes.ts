@@ -2,24 +2,20 @@
 import { buffer } from 'node:stream/consumers';
 import Type from 'typebox';
 import { frozen, strict, text } from '#appliance/business/base/schemas.js';
-import {
-  listRemarks,
-  readAllResults,
-  readResults,
-} from '#appliance/business/channels/programmes/results/read-results.js';
+import { listRemarks, readAllResults, readResults } from '#appliance/business/channels/programmes/index.js';
 import {
   Remark,
   ResultDays,
   ResultFilter,
   Results,
-} from '#appliance/business/channels/programmes/results/schemas.js';
+} from '#appliance/business/channels/programmes/schemas.js';
 import { requestHints } from '#cluster/base/request-hints.js';
-import { answerText, textIn } from '#cluster/rules/questionnaires/model/questionnaire.js';
+import { answerText } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { Cell, Sheet } from '#cluster/tabular/sheet.js';
 import { routeWith } from '#web-admin/http/route.js';
 import type { Parts } from './feature.js';
 import { messages } from './messages.js';
-import { nameOf, PROGRAMME_READERS, reachKeyOf, titleIn } from './model/results.js';
+import { labelOf, nameOf, PROGRAMME_READERS, reachKeyOf, titleIn } from './model/results.js';
 
 type AllResults = Awaited<ReturnType<typeof readAllResults>>;
 type Figures = Results['questions'][number]['trend'][number];
@@ -42,7 +38,7 @@ function sheetsOf(
   ];
   const asked = questions.map((one, at) => ({
     ...one,
-    text: textIn(one.question.texts, language),
+    text: labelOf(one, questions, language),
     rankings: rankings[at] ?? [],
   }));
   return [

@@ -22,6 +22,7 @@ import {
   readFollowUpSettings,
   readLacking,
   readOutcomes,
+  restartEnrolment,
   saveFollowUpSettings,
   savePlan,
   setEnrolling,
@@ -61,6 +62,7 @@ import { withWordingApproval } from '#web-admin/http/approve-wording.js';
 import { Done, IdParams } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { importEndpoint } from '#web-admin/http/run-import.js';
+import { findCallProof } from '../../patients/screen-pop/call-access.js';
 import { followUpErrors } from './errors.js';
 import type { Parts } from './feature.js';
 import { importPatients } from './import.js';
@@ -92,13 +94,13 @@ async function assertNoUpgrade({ operations }: Parts): Promise<void> {
 const route = routeWith<Parts>();
 
 export const routes = {
-  'GET /api/follow-up/plans': route({
+  'GET /api/programmes': route({
     summary: "List the follow-up plans and satisfaction programmes of the user's departments",
     access: PLAN_MANAGERS,
     response: Type.Array(PlanView),
     handle: ({ context, account }) => listPlans(context, account),
   }),
-  'POST /api/follow-up/plans/:id': route({
+  'POST /api/programmes/:id': route({
     summary: "Save a plan's draft, which reaches no patient until it is approved or started; audited",
     access: PLAN_MANAGERS,
     params: PlanParams,
@@ -108,7 +110,7 @@ export const routes = {
       audit('followUpPlanSaved', id, { name: body.name });
     },
   }),
-  'POST /api/follow-up/plans/:id/approve': route({
+  'POST /api/programmes/:id/approve': route({
     summary: 'Approve the draft as a new version; audited',
     access: PLAN_APPROVERS,
     params: PlanParams,
@@ -129,7 +131,7 @@ export const routes = {
       return { version };
     },
   }),
-  'POST /api/follow-up/plans/:id/start': route({
+  'POST /api/programmes/:id/start': route({
     summary: 'Put the draft of a satisfaction programme in force as a new version; audited',
     access: PLAN_MANAGERS,
     params: PlanParams,
@@ -142,7 +144,7 @@ export const routes = {
       return { version };
     },
   }),
-  'GET /api/follow-up/lacking': route({
+  'GET /api/programme-obstacles': route({
     summary: 'List what the HIS and the channels lack for a programme',
     access: PLAN_MANAGERS,
     query: Type.Object(
@@ -152,36 +154,42 @@ export const routes = {
     response: Type.Array(Type.Enum(OBSTACLES)),
     handle: ({ context, query }) => readLacking(context, query),
   }),
-  'GET /api/follow-up/lists': route({
-    summary: "List the running programmes of the user's departments in which staff enrol the patients",
+  'GET /api/programme-lists': route({
+    summary: "List the programmes of the user's departments whose patients the staff see or enrol",
     access: ENROLLERS,
-    response: frozen(Type.Array(Type.Object({ id: Type.String(), name: Type.String() }))),
+    response: frozen(
+      Type.Array(Type.Object({ id: Type.String(), name: Type.String(), takesList: Type.Boolean() })),
+    ),
     handle: ({ context, account }) => listOpenLists(context, account),
   }),
-  'POST /api/follow-up/plans/:id/patients': route({
+  'POST /api/programmes/:id/patients': route({
     summary: 'Enrol one patient; audited',
     access: ENROLLERS,
     params: PlanParams,
     body: ListedPatient,
     response: Type.Object({
-      isNew: Type.Boolean({ description: 'False if enrolled already, or not in the sample.' }),
+      isNew: Type.Boolean({ description: 'False if enrolled already.' }),
     }),
     async handle({ context, account, params: { id }, body }) {
       const patient = { ...body, patientId: body.patientId.trim() };
       const [verdict = 'unknown'] = await enrolPatients(context, account, id, [patient], 'enrolPatients');
-      if (verdict === 'add' || verdict === 'unchanged') return { isNew: verdict === 'add' };
+      if (verdict === 'add' || verdict === 'enrolled') return { isNew: verdict === 'add' };
       throw badField('patientId', 'cannot be enrolled', followUpHints[verdict].en);
     },
   }),
-  'POST /api/follow-up/plans/:id/import': route({
+  'POST /api/programmes/:id/import': route({
     ...importEndpoint(Type.Object({ count: Type.Integer() })),
     summary: 'Preview or enrol a list of patients from a spreadsheet; audited',
     access: PLAN_MANAGERS,
     params: PlanParams,
-    handle: ({ context, workers, account, params: { id }, body, job }) =>
-      importPatients(context, account, id, { workers, job, body }),
+    query: Type.Object(
+      { rows: Type.Optional(Type.Enum(['all', 'sample'], { description: requestHints.listedValue.en })) },
+      strict,
+    ),
+    handle: ({ context, workers, account, params: { id }, query, body, job }) =>
+      importPatients(context, account, id, query.rows === 'sample', { workers, job, body }),
   }),
-  'POST /api/follow-up/plans/:id/enrolling': route({
+  'POST /api/programmes/:id/enrolling': route({
     summary: 'Pause or resume the enrolment of new patients; audited',
     access: PLAN_MANAGERS,
     params: PlanParams,
@@ -191,7 +199,7 @@ export const routes = {
       audit(body.isEnrolling ? 'followUpPlanResumed' : 'followUpPlanPaused', id);
     },
   }),
-  'POST /api/follow-up/plans/:id/end': route({
+  'POST /api/programmes/:id/end': route({
     summary: 'Pause the enrolment, and end that of every patient for good; audited',
     access: PLAN_MANAGERS,
     params: PlanParams,
@@ -200,13 +208,13 @@ export const routes = {
       audit('followUpPlanEnded', id);
     },
   }),
-  'GET /api/follow-up/settings': route({
+  'GET /api/programme-settings': route({
     summary: 'Get the contact hours and the address of the links',
     access: PLAN_MANAGERS,
     response: editedSettings(FollowUpSettings),
     handle: ({ context }) => readFollowUpSettings(context),
   }),
-  'POST /api/follow-up/settings': route({
+  'POST /api/programme-settings': route({
     summary: 'Set the contact hours and the address of the links; audited',
     access: FOLLOW_UP_SETTERS,
     body: editedSettings(FollowUpSettings),
@@ -221,16 +229,16 @@ export const routes = {
       return { version: saved };
     },
   }),
-  'POST /api/follow-up/enrolments/search': route({
+  'POST /api/enrolments/search': route({
     summary: "List the latest 200 patients in the plans of the user's departments; audited",
-    access: PLAN_MANAGERS,
+    access: ENROLLERS,
     body: EnrolmentFilter,
     response: Type.Array(EnrolmentSummary),
     handle: ({ context, account, body }) => listEnrolments(context, account, body),
   }),
-  'GET /api/follow-up/enrolments/:id': route({
+  'GET /api/enrolments/:id': route({
     summary: "Get a patient's questionnaires with their answers; audited",
-    access: PLAN_MANAGERS,
+    access: ENROLLERS,
     params: IdParams,
     query: Type.Object(
       { language: Type.Enum(['zh', 'en'], { description: requestHints.language.en }) },
@@ -243,16 +251,24 @@ export const routes = {
       return contacts;
     },
   }),
-  'POST /api/follow-up/enrolments/:id/stop': route({
-    summary: "End a patient's plan for good; audited",
-    access: PLAN_MANAGERS,
+  'POST /api/enrolments/:id/stop': route({
+    summary: "End a patient's enrolment; audited",
+    access: ENROLLERS,
     params: IdParams,
     async handle({ context, account, params: { id }, audit }) {
       const patient = await stopEnrolment(context, account, id);
       audit('followUpStopped', id, { patient });
     },
   }),
-  'POST /api/follow-up/enrolments/:id/resume': route({
+  'POST /api/enrolments/:id/restart': route({
+    summary: 'Enrol a patient again whose enrolment staff have ended; audited',
+    access: ENROLLERS,
+    params: IdParams,
+    async handle({ context, account, params: { id }, audit }) {
+      audit('followUpRestarted', id, { patient: await restartEnrolment(context, account, id) });
+    },
+  }),
+  'POST /api/enrolments/:id/resume': route({
     summary: "Withdraw a callee's report that the patient has died or that the number is wrong; audited",
     access: PLAN_MANAGERS,
     params: IdParams,
@@ -268,13 +284,13 @@ export const routes = {
     response: Type.Array(OutcomeWeek),
     handle: ({ context, query }) => readOutcomes(context, [query.from, query.to]),
   }),
-  'GET /api/follow-up/calls': route({
+  'GET /api/programme-calls': route({
     summary: 'Get the step of the questionnaire of the patient whom the user has taken from the task list',
     access: AGENT_ROLES,
     response: frozen(Type.Object({ task: nullable(Task) })),
     handle: ({ context, account }) => context.business('followUpCall', agentOf(account)),
   }),
-  'POST /api/follow-up/calls/:id/verify': route({
+  'POST /api/programme-calls/:id/verify': route({
     summary: 'Check the identity of the person on the phone; audited',
     access: AGENT_ROLES,
     priority: 'interactive',
@@ -300,9 +316,9 @@ export const routes = {
       return { isVerified };
     },
   }),
-  'POST /api/follow-up/calls/:id/answer': route({
+  'POST /api/programme-calls/:id/answer': route({
     summary:
-      'Record the answer to the current question: the position of an option from 1, a rating, a number or free text',
+      'Record the answer to the current question: the position of an option from 1, a rating, a number or free text; needs an answered call',
     access: AGENT_ROLES,
     priority: 'interactive',
     params: IdParams,
@@ -314,8 +330,13 @@ export const routes = {
       strict,
     ),
     response: Done,
-    handle: ({ context, account, params: { id }, body }) =>
-      context.business('answerFollowUpCall', { id, ...agentOf(account), ...body }),
+    async handle({ parts, context, account, params: { id }, body }) {
+      const task = { id, ...agentOf(account) };
+      const { number } = await context.business('followUpNumber', task);
+      if ((await findCallProof(parts, account, number)) === undefined)
+        throw badField('value', 'the answer was not saved', followUpHints.needsCall.en);
+      return context.business('answerFollowUpCall', { ...task, ...body });
+    },
   }),
 };
 

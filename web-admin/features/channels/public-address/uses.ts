@@ -4,11 +4,12 @@
  */
 import type { ServiceContext } from '#appliance/business/base/context.js';
 import { readChatSettings, saveChatSettings } from '#appliance/business/channels/chat/index.js';
-import { readFollowUpSettings, saveFollowUpSettings } from '#appliance/business/channels/programmes/index.js';
 import {
+  readFollowUpSettings,
   readSurveySettings,
+  saveFollowUpSettings,
   saveSurveySettings,
-} from '#appliance/business/channels/programmes/after-contact/index.js';
+} from '#appliance/business/channels/programmes/index.js';
 import { readReportRelease, saveReportRelease } from '#appliance/business/patients/access/index.js';
 import { readConsentSettings, saveConsentSettings } from '#appliance/business/patients/consents/index.js';
 

@@ -93,12 +93,12 @@ export class CallSurveys {
     const contact = this.#contactOf(row, 'call');
     const { questionnaire = '', answers = '' } = JSON.parse(detail) as Readonly<Record<string, string>>;
     const offer = this.#responses.planOffer(contact, questionnaire, wallMs);
-    if (answers === '') return [offer];
+    if (answers === '') return offer;
     const given = [...new URLSearchParams(answers)].map(([id, value]) => ({
       question: { id, kind: 'rating' } as const,
       value,
     }));
-    return [offer, this.#responses.planAnswer(contact, given, wallMs)];
+    return [...offer, this.#responses.planAnswer(contact, given, wallMs)];
   }
 
   /** Accepts national numbers. Only in China does the number itself show whether it is a mobile. */

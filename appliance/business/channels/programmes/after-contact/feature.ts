@@ -15,6 +15,7 @@ import {
 import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
 import { readFormValues, renderSurveyPage, type FormResponse } from '#cluster/rules/surveys/form.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../../base/feature.js';
+import { readHospitalName } from '../../../base/number-plan-source.js';
 import type { SmsPort } from '../../../base/sms-port.js';
 import { CallSurveys } from './call-surveys.js';
 import { LinkCourier } from './link-courier.js';
@@ -154,7 +155,9 @@ export class SurveysFeature implements Feature {
     const values = method === 'POST' ? readFormValues(body) : undefined;
     const token = path.slice('/s/'.length);
     const page = await this.#links.visit(token, values).catch(() => ({ state: 'unavailable' }) as const);
-    return renderSurveyPage(page, { language: acceptLanguage, values: values ?? [] });
+    const language = acceptLanguage?.startsWith('en') === true ? 'en' : 'zh';
+    const hospital = await readHospitalName(this.#context.store, language).catch(() => '');
+    return renderSurveyPage(page, { hospital, language, values: values ?? [] });
   }
 
   reloadSettings(): Promise<void> {

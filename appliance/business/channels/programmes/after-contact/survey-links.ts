@@ -67,7 +67,7 @@ export class SurveyLinks {
         JSON.stringify({ token, phone: contact.phone, questions } satisfies LinkContent),
       ),
     ];
-    return [link, this.#responses.planOffer(contact, id, clock.wallMs())];
+    return [link, ...this.#responses.planOffer(contact, id, clock.wallMs())];
   }
 
   /** Returns undefined if the values are not valid answers. */

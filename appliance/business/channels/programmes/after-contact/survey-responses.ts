@@ -2,9 +2,10 @@
  * Decides which contacts are surveyed, and stores the surveys and their answers. Every write is conditional, so it takes
  * effect once however many nodes send it.
  */
-import { createHash } from 'node:crypto';
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
+import { sha256Of } from '#cluster/base/sha256.js';
+import { prove } from '#cluster/store/proofs.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
@@ -15,6 +16,10 @@ import { surveyTicketId, type SurveyChannel } from '#cluster/schema/survey-types
 import { answerText, kindOf } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { Question } from '#cluster/schema/questionnaire.js';
 import type { Survey, SurveySettings } from '#cluster/schema/surveys.js';
+import type { DataContext } from '../../../base/context.js';
+import { SURVEY_PREFIX } from '../model/figures.js';
+import { LOW_SCORE } from '../model/ticket-texts.js';
+import { isSampled } from '../model/decide-enrolments.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { isSameNumber } from '../../../base/model/directory-lookups.js';
 import { NumberPlanSource } from '../../../base/number-plan-source.js';
@@ -55,10 +60,22 @@ const FIELD = 'survey_responses.sealed';
 const LOW_SCORES = `SELECT contact_id AS contactId, channel, department, patient_ref AS patientRef, score /* number */, answers /* string */, sealed,
   (SELECT lower(value ->> 'account') FROM config_versions c, json_each(c.json, '$.config.agents')
     WHERE c.kind = 'staff' AND c.is_active = 1 AND value ->> 'id' = agent) AS rated /* string | null */,
+  (SELECT content ->> 'questions' FROM follow_up_versions WHERE id = asked_version_id) AS asked /* string | null */,
   questionnaire_id AS questionnaireId FROM survey_responses WHERE ticket = 'due' LIMIT ?`;
 
 export function openPersonal(dataKey: DataKeyPort, encrypted: string | null): Personal {
   return encrypted === null ? { phone: '' } : (JSON.parse(dataKey.decrypt(FIELD, encrypted)) as Personal);
+}
+
+/** Records the wording of a survey among the versions of all programmes, so that its answers stay with it after an edit. */
+export function planSurveyVersion({ dataKey, clock }: DataContext, { id, questions }: Survey) {
+  const content = JSON.stringify({ questions });
+  const row = { id: sha256Of(`${id} ${content}`).slice(0, 32), content, approved_by: '' };
+  const sql = `INSERT INTO follow_up_versions (id, plan_id, version, content, approved_by, wall_ms, proof)
+    SELECT ?1, ?2, COUNT(*) + 1, ?3, '', ?4, ?5 FROM follow_up_versions WHERE plan_id = ?2 ON CONFLICT DO NOTHING`;
+  const proof = prove(dataKey, 'follow_up_versions', row);
+  const statement: Statement = [sql, row.id, SURVEY_PREFIX + id, content, nowOf(clock), proof];
+  return { versionId: row.id, statement };
 }
 
 /** Returns the questionnaire if the contact is in the sample. It depends on the ID alone, so all nodes agree. */
@@ -70,8 +87,7 @@ export function findSampled(
   const rule =
     ofChannel.find(({ departmentId }) => departmentId === department) ??
     ofChannel.find(({ departmentId }) => departmentId === undefined);
-  const draw = createHash('sha256').update(`${channel} ${contactId}`).digest().readUInt32BE() % 100;
-  return draw < (rule?.percent ?? 0)
+  return isSampled({ percent: rule?.percent ?? 0 }, channel, contactId)
     ? questionnaires.find(({ id }) => id === rule?.questionnaireId)
     : undefined;
 }
@@ -81,9 +97,9 @@ function describeAnswers(questions: readonly Question[], json: string): readonly
   return questions.flatMap((question) => {
     const value = values[question.id];
     if (value === undefined) return [];
-    const words = (['zh', 'en'] as const).map((language) => answerText(question, String(value), language));
-    const { zh, en = '' } = question.texts;
-    return `${zh} ${en} ${question.kind === 'rating' ? `${String(value)}/5` : words.join(' ')}`;
+    const words =
+      question.kind === 'rating' ? `${String(value)}/5` : answerText(question, String(value), 'zh');
+    return `${question.texts.zh} ${words}`;
   });
 }
 
@@ -121,13 +137,15 @@ export class SurveyResponses {
     return wasAsked ? undefined : questionnaire;
   }
 
-  planOffer(contact: Contact, questionnaireId: string, wallMs: number): Statement {
+  planOffer(contact: Contact, questionnaireId: string, wallMs: number): readonly Statement[] {
     const { dataKey } = this.#context;
+    const survey = this.#settings().questionnaires.find(({ id }) => id === questionnaireId);
+    const version = survey && planSurveyVersion(this.#context, survey);
     const { contactId, channel, department, agent, patientRef, phone } = contact;
-    return [
+    const offer: Statement = [
       `INSERT INTO survey_responses
-        (contact_id, channel, department, agent, questionnaire_id, offered_wall_ms, phone_hash, patient_ref, sealed)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`,
+        (contact_id, channel, department, agent, questionnaire_id, offered_wall_ms, phone_hash, patient_ref, sealed, asked_version_id)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`,
       contactId,
       channel,
       department,
@@ -137,7 +155,9 @@ export class SurveyResponses {
       partyHashes(dataKey, phone)[0] ?? null,
       patientRef,
       dataKey.encrypt(FIELD, JSON.stringify({ phone } satisfies Personal)),
+      version?.versionId ?? null,
     ];
+    return version === undefined ? [offer] : [version.statement, offer];
   }
 
   /** Only the first answer to a survey is stored. */
@@ -181,7 +201,8 @@ export class SurveyResponses {
     const { dataKey, clock } = this.#context;
     const { questionnaires, ticketDepartmentId } = this.#settings();
     const { phone, comment = '' } = openPersonal(dataKey, row.sealed);
-    const questions = questionnaires.find(({ id }) => id === row.questionnaireId)?.questions ?? [];
+    const current = questionnaires.find(({ id }) => id === row.questionnaireId)?.questions ?? [];
+    const questions = row.asked === null ? current : (JSON.parse(row.asked) as Question[]);
     return {
       ticketId: surveyTicketId(contactId),
       type: 'complaint',
@@ -192,7 +213,7 @@ export class SurveyResponses {
       rated: row.rated ?? undefined,
       patientRef: row.patientRef ?? undefined,
       phone,
-      subject: `满意度低分 Low survey score: ${String(row.score)}/5`,
+      subject: `${LOW_SCORE}: ${String(row.score)}/5`,
       description: [...describeAnswers(questions, row.answers), comment].join('\n').trim(),
       createdBy: '',
       createdWallMs: clock.wallMs(),

@@ -12,7 +12,7 @@ import type { Problem } from '#cluster/schema/problems.js';
 import type { DataContext } from '../../../base/context.js';
 import { defineSettings, type Versioned } from '../../../base/settings.js';
 import type { SurveySettingsView } from './schemas.js';
-import { surveyHints } from './model/hints.js';
+import { followUpHints } from '../model/hints.js';
 
 export interface ActiveSurveySettings extends Versioned<SurveySettings> {
   /** Created when the settings are first saved. */
@@ -41,7 +41,7 @@ function* findQuestionnaireProblems({ questionnaires, rules }: SurveySettings): 
       yield {
         path: `${path}.questions[0].kind`,
         problem: 'is not a rating',
-        fix: surveyHints.firstIsRating.en,
+        fix: followUpHints.firstIsRating.en,
       };
     const uncarried = questions.findIndex(
       (one) =>
@@ -52,14 +52,14 @@ function* findQuestionnaireProblems({ questionnaires, rules }: SurveySettings): 
       yield {
         path: `${path}.questions[${String(uncarried)}].kind`,
         problem: 'cannot be asked',
-        fix: surveyHints.formKinds.en,
+        fix: followUpHints.formKinds.en,
       };
     const isByKeypad = rules.some((rule) => rule.channel === 'call' && rule.questionnaireId === id);
     if (isByKeypad && questions[0]?.promptId === undefined)
       yield {
         path: `${path}.questions[0].promptId`,
         problem: 'is missing',
-        fix: surveyHints.keypadPrompt.en,
+        fix: followUpHints.keypadPrompt.en,
       };
   }
 }
@@ -77,7 +77,7 @@ function* findRuleProblems({ questionnaires, rules }: SurveySettings): Generator
       yield {
         path: `${path}.departmentId`,
         problem: 'is used twice',
-        fix: surveyHints.oneRule.en,
+        fix: followUpHints.oneRule.en,
       };
   }
 }
@@ -91,13 +91,13 @@ function* findLinkProblems(settings: SurveySettings): Generator<Problem> {
     yield {
       path: 'links.url',
       problem: 'is missing or invalid',
-      fix: (isOutside ? configHints.surveyUrl : surveyHints.publicAddress).en,
+      fix: (isOutside ? configHints.surveyUrl : followUpHints.publicAddress).en,
     };
   else if (isOutside && url?.startsWith('https:') !== true)
     yield {
       path: 'links.url',
       problem: 'is not encrypted',
-      fix: surveyHints.httpsOutside.en,
+      fix: followUpHints.httpsOutside.en,
     };
   if (isOutside && key === undefined)
     yield {

@@ -122,9 +122,8 @@ const JOINT_REPLACEMENT: Plan = {
   ],
 };
 
-function rating(id: string, zh: string, en: string, isFlagged = false): Question {
-  const ranges = isFlagged ? [{ from: 1, to: 2, score: 0, level: 'worrying' } as const] : [];
-  return { id, kind: 'rating', texts: { zh, en }, ranges };
+function rating(id: string, zh: string, en: string): Question {
+  return { id, kind: 'rating', texts: { zh, en }, ranges: [{ from: 1, to: 2, score: 0, level: 'worrying' }] };
 }
 
 /** A relative may read or hear these questions, so none of them mentions a visit or a stay. */
@@ -141,7 +140,7 @@ const OUTPATIENT: Plan = {
   validDays: 3,
   channels: ['link', 'call'],
   questions: [
-    rating('overall', '您对我院的服务总体满意吗？', 'How would you rate our hospital overall?', true),
+    rating('overall', '您对我院的服务总体满意吗？', 'How would you rate our hospital overall?'),
     rating(
       'doctor',
       '您对医生的沟通和解释满意吗？',

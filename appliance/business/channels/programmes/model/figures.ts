@@ -12,6 +12,8 @@ export const ANSWERS_MIN = 5;
 /** Starts the ID of a programme that follows a call or chat. The ID of its questionnaire follows. No plan's ID has a dot. */
 export const SURVEY_PREFIX = 'survey.';
 
+export const monthOf = (day: string): string => `${day.slice(0, 'YYYY-MM'.length)}-01`;
+
 export interface Sums {
   readonly answers: number;
   /** The sum of what the answers are worth. */

@@ -1,4 +1,4 @@
-/** The validation hints of the follow-up service. */
+/** The validation hints of programmes. */
 import { defineHints } from '#cluster/base/text-table.js';
 
 export const followUpHints = defineHints('followUp', {
@@ -51,9 +51,35 @@ export const followUpHints = defineHints('followUp', {
     en: 'Choose the department that handles low scores.',
     zh: '请选择受理低分的科室。',
   },
+  unratedDepartment: {
+    en: "Choose a department without clinics or wards of its own, such as the complaints office. It sees the patient's name.",
+    zh: '请选择名下没有门诊科室或病区的科室，如投诉办。该科室会看到患者姓名。',
+  },
+  unratedCallers: {
+    en: 'The department is rated, so its staff cannot ask the questions. Remove the agent call, or let the service centre run the programme.',
+    zh: '该科室是被评价方，不能由其人员询问。请取消人工电话，或改由客服中心负责此计划。',
+  },
+  onlyLowScores: {
+    en: "A flag shows the patient's name. Flag only ratings up to 3, and leave one option without a flag or a score.",
+    zh: '被标记的答复会显示患者姓名。只能标记 3 分及以下的评分，且至少保留一个不标记、不计分的选项。',
+  },
+  needsCall: {
+    en: 'Call the patient from this task first. Answers are saved only after an answered call.',
+    zh: '请先从此任务呼叫患者。电话接通后才能保存答复。',
+  },
+  enrolled: { en: 'Already enrolled', zh: '已在计划中' },
+  notSampled: { en: 'Not in the sample', zh: '未被抽中' },
+  optedOut: { en: 'Has opted out', zh: '已退订' },
+  reportedDead: { en: 'Is reported to have died', zh: '据称已故' },
+  wrongNumber: { en: 'The number is reported to be wrong', zh: '号码据称有误' },
+  superseded: { en: 'Was asked by another satisfaction programme', zh: '其他满意度调查已联系过' },
+  notRestartable: {
+    en: 'Only an enrolment that staff have ended can be started again, while its programme enrols and has questionnaires left.',
+    zh: '只有被工作人员终止的随访才能重新加入，且计划须正在接收患者并仍有未到期的问卷。',
+  },
   lacksClinics: {
-    en: 'Choose a department that has been given these clinics, or ask a duty manager to assign them. Low scores can go to any department.',
-    zh: '请选择名下有这些门诊科室或病区的科室，或请值班主任分配。低分可另选任何科室受理。',
+    en: 'Choose a department that has been given these clinics, or ask a duty manager to assign them.',
+    zh: '请选择名下有这些门诊科室或病区的科室，或请值班主任分配。',
   },
   samePurpose: {
     en: 'The purpose of a programme that has started cannot change. Create another programme.',
@@ -68,17 +94,17 @@ export const followUpHints = defineHints('followUp', {
   afterUpgrade: { en: 'Try again when the upgrade has finished.', zh: '请在升级完成后再试。' },
   listProgramme: {
     en: 'Choose a running programme whose patients come from a list.',
-    zh: '请选择按名单入组且正在运行的计划。',
+    zh: '请选择按名单添加患者且正在运行的计划。',
   },
   patientName: { en: "Enter the patient's full name.", zh: '请填写患者的全名。' },
   unknown: {
     en: "No patient of the department's clinics has this ID and name. Check both in the HIS.",
     zh: '本科室名下没有编号和姓名都相符的患者，请在 HIS 中核对。',
   },
-  deceased: { en: 'This patient has died, and cannot be enrolled.', zh: '该患者已故，不能入组。' },
+  deceased: { en: 'This patient has died, and cannot be enrolled.', zh: '该患者已故，不能加入计划。' },
   declined: {
     en: 'This patient has declined the programme, and cannot be enrolled.',
-    zh: '该患者已拒绝此计划，不能入组。',
+    zh: '该患者已拒绝此计划，不能再次加入。',
   },
   noNumber: {
     en: "Enter this patient's phone number in the HIS first.",
@@ -98,6 +124,24 @@ export const followUpHints = defineHints('followUp', {
     en: 'Verify the patient again, or close this task.',
     zh: '请重新核实患者身份，或关闭此任务。',
   },
+  firstIsRating: {
+    en: 'Make the first question a rating. Its answer is the score.',
+    zh: '第一题须为评分题，其答案即满意度得分。',
+  },
+  formKinds: {
+    en: 'After a call or chat, use ratings, yes or no, and remarks, without branches.',
+    zh: '通话或咨询后的问卷只能使用评分题、是/否题和留言，且不能跳转。',
+  },
+  keypadPrompt: {
+    en: 'A keypad survey uses this questionnaire. Choose a prompt for its first question.',
+    zh: '此问卷用于按键评价，请为第一题选择提示音。',
+  },
+  oneRule: { en: 'Keep one rule for each channel and department.', zh: '同一调查方式和科室只能有一条规则。' },
+  publicAddress: {
+    en: 'SMS links need an address. Save one under Settings → Public address, or use an outside service.',
+    zh: '短信链接需要网址。请在“设置 → 公网地址”中保存地址，或使用院外问卷服务。',
+  },
+  httpsOutside: { en: 'Use an https address for an outside service.', zh: '院外服务须使用 https 地址。' },
   secondEditor: {
     en: 'Have someone else save the plan again, and then approve it.',
     zh: '请由他人重新保存该方案后再审核。',

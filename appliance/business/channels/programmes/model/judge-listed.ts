@@ -11,8 +11,10 @@ export interface ListedFacts {
   readonly isDeceased: boolean;
   readonly hasNumber: boolean;
   readonly isSampled: boolean;
-  /** The patient's enrolments in this programme. */
-  readonly earlier: readonly { readonly endReason: EndReason | null; readonly isCurrent: number }[];
+  /** The patient has a running enrolment in this programme. */
+  readonly isEnrolled: boolean;
+  /** The end that a new enrolment would have at once. */
+  readonly endReason: EndReason | null;
 }
 
 /** Another department's patient is `unknown` too, so that a list cannot be used to find out who is a patient. */
@@ -20,7 +22,16 @@ export function judgeListed(name: string, facts: ListedFacts | undefined): ListV
   if (facts?.name === undefined || foldKeyword(facts.name) !== foldKeyword(name) || !facts.isInScope)
     return 'unknown';
   if (facts.isDeceased) return 'deceased';
-  if (facts.earlier.some(({ endReason }) => endReason === 'declined')) return 'declined';
-  if (facts.earlier.some(({ isCurrent }) => isCurrent === 1) || !facts.isSampled) return 'unchanged';
+  const { endReason } = facts;
+  if (
+    endReason === 'declined' ||
+    endReason === 'optedOut' ||
+    endReason === 'reportedDead' ||
+    endReason === 'wrongNumber'
+  )
+    return endReason;
+  if (facts.isEnrolled) return 'enrolled';
+  if (endReason === 'superseded') return endReason;
+  if (!facts.isSampled) return 'notSampled';
   return facts.hasNumber ? 'add' : 'noNumber';
 }

@@ -1,6 +1,6 @@
 /** What a programme's fields mean together. Pure. */
 import { findQuestionnaireProblem, listEffects } from '#cluster/rules/questionnaires/model/find-problem.js';
-import { kindOf } from '#cluster/rules/questionnaires/model/questionnaire.js';
+import { choicesOf, kindOf, type Effect } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { questionHints } from '#cluster/schema/question-hints.js';
 import type { Question } from '#cluster/schema/questionnaire.js';
 import type { Obstacle } from '../../campaigns/model/obstacles.js';
@@ -20,8 +20,12 @@ const NEUTRAL_WORDING = new Set(
 );
 
 /** Wardline cannot tell whether a hospital's own wording is clinical or discloses a visit, so a clinician must read it. */
-export function needsClinician(plan: Pick<Plan, 'purpose' | 'questions'>): boolean {
-  return isClinical(plan) || plan.questions.flatMap(wordingOf).some((text) => !NEUTRAL_WORDING.has(text));
+export function needsClinician(plan: Pick<Plan, 'purpose' | 'questions' | 'corrections'>): boolean {
+  return (
+    isClinical(plan) ||
+    (plan.corrections ?? []).length > 0 ||
+    plan.questions.flatMap(wordingOf).some((text) => !NEUTRAL_WORDING.has(text))
+  );
 }
 
 /** A clinical choice must be answered, because a skipped one could hide a flag. */
@@ -69,6 +73,20 @@ function findClinicalPart({ diagnoses, questions }: Plan): PlanProblem | undefin
   return at < 0 ? undefined : { path: `questions.${String(at)}.kind`, hint: 'onlyClinical' };
 }
 
+const isFlagged = ({ level, score }: Effect): boolean => level !== 'normal' || score > 0;
+
+/** A flagged answer goes to a department with the patient's name, so a satisfied patient must not be flagged. */
+function findWideFlag({ questions, worryingScore }: Plan): PlanProblem | undefined {
+  const counts = (effect: Effect): boolean =>
+    isFlagged(worryingScore === undefined ? { ...effect, score: 0 } : effect);
+  const at = questions.findIndex((question) => {
+    const choices = choicesOf(question);
+    if (kindOf(question) === 'rating') return choices.slice(3).some(counts);
+    return choices.length > 0 && choices.every(counts);
+  });
+  return at < 0 ? undefined : { path: `questions.${String(at)}.kind`, hint: 'onlyLowScores' };
+}
+
 /** Finds the first breach of the rules that involve several fields. */
 export function findPlanProblem(plan: Plan): PlanProblem | undefined {
   const { trigger, hisDepartments, diagnoses, days, everyDays, channels, questions } = plan;
@@ -80,5 +98,8 @@ export function findPlanProblem(plan: Plan): PlanProblem | undefined {
   // A call leaves out remarks whenever it cannot listen.
   if (channels.includes('call') && questions.every((one) => kindOf(one) === 'comment'))
     return { path: 'channels', hint: 'onlyRemarks' };
-  return (isClinical(plan) ? undefined : findClinicalPart(plan)) ?? findQuestionnaireProblem(plan);
+  return (
+    (isClinical(plan) ? undefined : (findClinicalPart(plan) ?? findWideFlag(plan))) ??
+    findQuestionnaireProblem(plan)
+  );
 }

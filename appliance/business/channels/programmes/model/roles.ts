@@ -1,10 +1,17 @@
-/** Who manages follow-up plans. Nurses have the role `agent`, and see only their tickets and the patients to call. Pure. */
+/** Who manages follow-up plans. Nurses have the role `agent`, and look after the enrolments of their departments. Pure. */
 import type { Actor } from '../../../base/model/actor.js';
+import { OPERATOR_ROLES } from '../../../base/model/roles.js';
 
 export const PLAN_MANAGERS = ['supervisor', 'dutyManager', 'clinician'] as const;
 export const ENROLLERS = [...PLAN_MANAGERS, 'agent'] as const;
 export const PLAN_APPROVERS = ['clinician'] as const;
 export const FOLLOW_UP_SETTERS = ['dutyManager'] as const;
+
+/** These see the settings of the surveys after a call or chat, and the list of the data that leaves the hospital. */
+export const SURVEY_VIEWERS = [...OPERATOR_ROLES, 'supervisor', 'complianceOfficer', 'auditor'] as const;
+
+/** These see their scores and comments; a supervisor only those of their departments. */
+export const RESULT_READERS = ['supervisor', 'dutyManager', 'complianceOfficer'] as const;
 
 /** Returns the departments whose plans and patients a manager sees, or null for all of them. */
 export function findManaged({ roles, departments }: Actor): readonly string[] | null {

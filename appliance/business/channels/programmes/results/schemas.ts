@@ -23,7 +23,9 @@ export type ResultFilter = Static<typeof ResultFilter>;
 const figures = {
   answers: Type.Integer(),
   average: nullable(
-    Type.Number({ description: "Of the values, or of a choice's scores. Null for too few answers." }),
+    Type.Number({
+      description: "Of the values, or of a choice's scores. Null for too few answers, or without scores.",
+    }),
   ),
   satisfied: nullable(Type.Number({ description: 'The share of 4 and 5 in a rating, from 0 to 1.' })),
 };
@@ -31,6 +33,13 @@ const figures = {
 const QuestionResult = Type.Object({
   key: Type.String(),
   question: QuestionSchema,
+  isCurrent: Type.Boolean({ description: 'False for a wording that has been replaced or removed.' }),
+  asked: nullable(
+    Type.Object(
+      { from: Type.String(), to: Type.String() },
+      { description: 'The first and the last day with an answer, or their months if `closedUntil` is set.' },
+    ),
+  ),
   ...figures,
   counts: Type.Array(Type.Object({ value: Type.Number(), count: Type.Integer() }), {
     description: 'Empty for too few answers.',
@@ -58,7 +67,18 @@ export const Results = frozen(
       }),
     ),
     closedUntil: nullable(
-      Type.String({ description: 'Satisfaction counts only whole months, up to this day. Otherwise null.' }),
+      Type.String({
+        description: 'A department that is rated gets only whole months, up to this day. Otherwise null.',
+      }),
+    ),
+    waiting: nullable(
+      Type.Object(
+        { answers: Type.Integer(), until: Type.String() },
+        {
+          description:
+            'The answered questionnaires after `closedUntil`, and the day from which all are shown.',
+        },
+      ),
     ),
     periods: Type.Array(Type.String(), { description: 'The first day of each point of the trends.' }),
     questions: Type.Array(QuestionResult),

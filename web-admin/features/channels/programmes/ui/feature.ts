@@ -1,5 +1,9 @@
-import { PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.ts';
-import { SURVEY_VIEWERS } from '#appliance/business/channels/programmes/after-contact/model/roles.ts';
+import {
+  PLAN_MANAGERS,
+  RESULT_READERS,
+  SURVEY_VIEWERS,
+} from '#appliance/business/channels/programmes/model/roles.ts';
+import { TICKET_TEXTS } from '#appliance/business/channels/programmes/model/ticket-texts.ts';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { BROADCAST_MANAGERS, REMINDER_MANAGERS } from '../../campaigns/model/roles.ts';
@@ -11,11 +15,21 @@ const FORMER_PAGES = ['reminders', 'broadcasts', 'clinic-cancellations', 'follow
 
 export const programmes: UiFeature = {
   outcomeCharts: [{ position: 30, component: lazyPage(() => import('./follow-up-outcomes.tsx')) }],
+  contactParts: [
+    {
+      title: 'surveys.ofContact',
+      component: lazyPage(() => import('./contact-survey.tsx')),
+      area: 'side',
+      position: 30,
+      roles: RESULT_READERS,
+    },
+  ],
+  storedTexts: TICKET_TEXTS,
   taskKinds: {
     followUp: {
       title: 'nav.followUpCalls',
       Form: lazyPage(() => import('./questionnaire.tsx')),
-      Tool: lazyPage(() => import('./enrol.tsx').then(({ EnrolButton }) => ({ default: EnrolButton }))),
+      Tool: lazyPage(() => import('./patients.tsx').then(({ NurseTools }) => ({ default: NurseTools }))),
       results: {
         declined: { label: 'followUpResult.declined', question: 'followUp.declineSure' },
         doNotContact: { label: 'campaignResult.doNotContact', question: 'callListSure.doNotContact' },

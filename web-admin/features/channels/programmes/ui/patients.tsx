@@ -1,6 +1,7 @@
 /** The patients of the plans, and each one's answers. */
 import { Card, Flex, Input, Select, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { ENROLLERS, PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.ts';
 import { isClinical } from '#appliance/business/channels/programmes/model/plan.ts';
 import type {
   ContactView,
@@ -9,14 +10,17 @@ import type {
 } from '#appliance/business/channels/programmes/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
+import { ConfirmButton, DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { withoutBlanks } from '#web-admin/ui/form-frame.tsx';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useI18n } from '#web-admin/ui/i18n.tsx';
 import { Dialog, FactList } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { titleIn } from '../model/results.ts';
+import { EnrolButton } from './enrol.tsx';
 import { LevelTag } from './level-tag.tsx';
 
 /** A recurring programme has ever more questionnaires. */
@@ -82,22 +86,33 @@ function Answers({
 }): ReactNode {
   const { t, language } = useI18n();
   const { id, patientName, planName, status } = enrolment;
-  const query = useApi('GET /api/follow-up/enrolments/:id', { params: { id }, query: { language } });
+  const query = useApi('GET /api/enrolments/:id', { params: { id }, query: { language } });
   const { isBusy, notice, send } = useSubmission();
+  const mayWithdraw = useHasRole(...PLAN_MANAGERS);
   return (
-    <Dialog title={[patientName, planName].filter(Boolean).join(' · ')} width={760} close={close}>
+    <Dialog
+      title={[patientName, titleIn(planName, language)].filter(Boolean).join(' · ')}
+      width={760}
+      close={close}
+    >
       <QueryResult query={query} emptyText={t('followUp.noQuestionnaires')}>
         {(contacts) => contacts.map((contact) => <Questionnaire key={contact.day} contact={contact} />)}
       </QueryResult>
       {notice}
-      {(status === 'reportedDead' || status === 'wrongNumber') && (
+      {mayWithdraw && (status === 'reportedDead' || status === 'wrongNumber') && (
         <ConfirmButton
           loading={isBusy}
           label={t('programme.resume')}
           question={t('programme.resumeSure')}
-          onConfirm={() =>
-            send(() => callApi('POST /api/follow-up/enrolments/:id/resume', { params: { id } }), close)
-          }
+          onConfirm={() => send(() => callApi('POST /api/enrolments/:id/resume', { params: { id } }), close)}
+        />
+      )}
+      {status === 'stopped' && (
+        <ConfirmButton
+          loading={isBusy}
+          label={t('programme.restart')}
+          question={t('programme.restartSure')}
+          onConfirm={() => send(() => callApi('POST /api/enrolments/:id/restart', { params: { id } }), close)}
         />
       )}
       {status === 'active' && (
@@ -106,9 +121,7 @@ function Answers({
           loading={isBusy}
           label={t('followUp.stop')}
           question={t('followUp.stopSure')}
-          onConfirm={() =>
-            send(() => callApi('POST /api/follow-up/enrolments/:id/stop', { params: { id } }), close)
-          }
+          onConfirm={() => send(() => callApi('POST /api/enrolments/:id/stop', { params: { id } }), close)}
         />
       )}
     </Dialog>
@@ -116,10 +129,10 @@ function Answers({
 }
 
 export function Patients({ plans }: { readonly plans: readonly PlanView[] }): ReactNode {
-  const t = useTexts();
+  const { t, language } = useI18n();
   const [filter, setFilter] = useState({ planId: '', patientId: '' });
   const [shown, setShown] = useState<EnrolmentSummary>();
-  const query = useApi('POST /api/follow-up/enrolments/search', { body: withoutBlanks(filter) });
+  const query = useApi('POST /api/enrolments/search', { body: withoutBlanks(filter) });
   const approved = plans.filter((plan) => plan.approved !== null && isClinical(plan.draft));
   const close = (): void => {
     setShown(undefined);
@@ -128,16 +141,18 @@ export function Patients({ plans }: { readonly plans: readonly PlanView[] }): Re
   return (
     <>
       <Flex wrap gap={8} align="center" className="gap-below">
-        <Select
-          aria-label={t('followUp.plan')}
-          popupMatchSelectWidth={false}
-          value={filter.planId}
-          options={[
-            { value: '', label: t('followUp.allPlans') },
-            ...approved.map(({ id, draft }) => ({ value: id, label: draft.name })),
-          ]}
-          onChange={(planId) => setFilter({ ...filter, planId })}
-        />
+        {approved.length > 0 && (
+          <Select
+            aria-label={t('followUp.plan')}
+            popupMatchSelectWidth={false}
+            value={filter.planId}
+            options={[
+              { value: '', label: t('followUp.allPlans') },
+              ...approved.map(({ id, draft }) => ({ value: id, label: titleIn(draft.name, language) })),
+            ]}
+            onChange={(planId) => setFilter({ ...filter, planId })}
+          />
+        )}
         <div>
           <Input.Search
             allowClear
@@ -155,7 +170,7 @@ export function Patients({ plans }: { readonly plans: readonly PlanView[] }): Re
         emptyText={t('followUp.noPatients')}
         columns={[
           column(t('common.patient'), 'patientName'),
-          column(t('followUp.plan'), 'planName'),
+          column(t('followUp.plan'), ({ planName }) => titleIn(planName, language)),
           column(t('followUp.anchorDay'), 'day'),
           column(t('common.state'), ({ status }) => t(`followUpStatus.${status}`)),
           column(t('followUp.questionnaires'), ({ contacts }) => (
@@ -174,6 +189,25 @@ export function Patients({ plans }: { readonly plans: readonly PlanView[] }): Re
         ]}
       />
       {shown !== undefined && <Answers enrolment={shown} close={close} />}
+    </>
+  );
+}
+
+/** What a nurse does from the task list. Shows nothing while her departments have no clinical programme and no list. */
+export function NurseTools(): ReactNode {
+  const { t } = useI18n();
+  const { data: lists } = useApi('GET /api/programme-lists', { enabled: useHasRole(...ENROLLERS) });
+  if (lists === undefined || lists.length === 0) return null;
+  return (
+    <>
+      <EnrolButton />
+      <DialogButton label={t('followUp.patients')}>
+        {(close) => (
+          <Dialog title={t('followUp.patients')} width={1040} close={close}>
+            <Patients plans={[]} />
+          </Dialog>
+        )}
+      </DialogButton>
     </>
   );
 }

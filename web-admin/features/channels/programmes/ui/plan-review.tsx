@@ -15,13 +15,14 @@ import {
 import type { Question } from '#cluster/schema/questionnaire.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
+import { useI18n, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { Dialog, FactList } from '#web-admin/ui/layout.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { useClinicOptions } from '../../../patients/access/ui/use-clinic-options.ts';
+import { findReworded, titleIn } from '../model/results.ts';
 import { LevelTag } from './level-tag.tsx';
 import { PlanWarnings } from './plan-warnings.tsx';
 
@@ -34,7 +35,7 @@ export function useWhoText(): (plan: Plan) => string {
       t(`followUpTrigger.${trigger}`),
       hisDepartments.map((code) => clinics.find(({ value }) => value === code)?.label ?? code).join(', '),
       diagnoses.join(', '),
-      percent < 100 && t('programme.sample', { percent }),
+      percent < 100 && trigger !== 'list' && t('programme.sample', { percent }),
       everyDays !== undefined && t('programme.every', { days: everyDays }),
     ]
       .filter(Boolean)
@@ -83,6 +84,21 @@ function Options({ question, plan }: { readonly question: Question; readonly pla
   );
 }
 
+/** Shows the approver what a question has replaced, and whether the editor calls that a spelling correction. */
+function Rewording({ question, plan }: { readonly question: Question; readonly plan: PlanView }): ReactNode {
+  const t = useTexts();
+  const before = findReworded(plan.approved?.questions ?? [], question);
+  if (before === undefined) return null;
+  const isCorrection = plan.draft.corrections?.includes(question.id) === true;
+  return (
+    <Notice
+      type={isCorrection ? 'warning' : 'info'}
+      title={t(isCorrection ? 'programme.isCorrection' : 'programme.isReworded')}
+      description={[before, ...(before.options ?? [])].map(({ texts }) => bothTexts(texts)).join(' / ')}
+    />
+  );
+}
+
 export function PlanReview({
   plan,
   close,
@@ -91,17 +107,15 @@ export function PlanReview({
   readonly close: () => void;
 }): ReactNode {
   const { t, date, department } = useTranslator();
+  const { language } = useI18n();
   const whoText = useWhoText();
   const { id, revision, draft, approved, needsApproval, isAuthor } = plan;
   const mayApprove = useHasRole(...PLAN_APPROVERS) && needsApproval && needsClinician(draft);
   const { isBusy, notice, send } = useSubmission();
   const approve = (): void =>
-    send(
-      () => callApi('POST /api/follow-up/plans/:id/approve', { params: { id }, body: { revision } }),
-      close,
-    );
+    send(() => callApi('POST /api/programmes/:id/approve', { params: { id }, body: { revision } }), close);
   return (
-    <Dialog title={draft.name} width={860} close={close}>
+    <Dialog title={titleIn(draft.name, language)} width={860} close={close}>
       {approved && (
         <p className="hint">
           {t('followUp.approved', {
@@ -133,6 +147,7 @@ export function PlanReview({
               {at + 1}. {bothTexts(question.texts)}
             </b>
           </p>
+          <Rewording question={question} plan={plan} />
           <Options question={question} plan={draft} />
         </section>
       ))}

@@ -50,9 +50,9 @@ function Remedy({ fix, path }: Readonly<Record<'fix' | 'path', string>>): ReactN
 export function PlanWarnings({ id, plan }: { readonly id: string; readonly plan: Plan }): ReactNode {
   const { t } = useI18n();
   const query = { purpose: isClinical(plan) ? 'clinical' : 'satisfaction' } as const;
-  const { data: lacking = [] } = useApi('GET /api/follow-up/lacking', { query, ...LIVE });
+  const { data: lacking = [] } = useApi('GET /api/programme-obstacles', { query, ...LIVE });
   const { data: map } = useApi('GET /api/clinic-map', LIVE);
-  const { data: plans = [] } = useApi('GET /api/follow-up/plans');
+  const { data: plans = [] } = useApi('GET /api/programmes');
   const { department: departmentId, hisDepartments } = plan;
   const work = { departmentId, clinics: hisDepartments.length === 0 ? 'all' : hisDepartments } as const;
   const remedies = listObstacles(plan, lacking).map((one) => ({

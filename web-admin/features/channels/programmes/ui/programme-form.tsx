@@ -4,8 +4,7 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { FOLLOW_UP_CHANNELS, PLAN_TRIGGERS } from '#appliance/business/channels/programmes/model/codes.ts';
 import { isClinical, needsClinician, stepsOf } from '#appliance/business/channels/programmes/model/plan.ts';
 import { manages } from '#appliance/business/channels/programmes/model/roles.ts';
-import type { Plan } from '#appliance/business/channels/programmes/schemas.ts';
-import type { SurveySettingsView } from '#appliance/business/channels/programmes/after-contact/schemas.ts';
+import type { Plan, PlanView, SurveySettingsView } from '#appliance/business/channels/programmes/schemas.ts';
 import { kindOf } from '#cluster/rules/questionnaires/model/questionnaire.ts';
 import type { Question } from '#cluster/schema/questionnaire.ts';
 import { SURVEY_CHANNELS } from '#cluster/schema/survey-types.ts';
@@ -22,7 +21,7 @@ import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useClinicOptions } from '../../../patients/access/ui/use-clinic-options.ts';
 import { FORM_WIDTH, Section } from '../../campaigns/ui/section.tsx';
-import { titleIn } from '../model/results.ts';
+import { findReworded, titleIn } from '../model/results.ts';
 import { FormWarnings } from './plan-warnings.tsx';
 import { newId, Questions, withOwnFields } from './questions.tsx';
 
@@ -70,15 +69,38 @@ function WhoFields({ hasDiagnoses }: { readonly hasDiagnoses: boolean }): ReactN
   );
 }
 
+/** Offers the questions whose text differs from that in force. */
+function Corrections({ inForce }: { readonly inForce: readonly Question[] }): ReactNode {
+  const t = useTexts();
+  const questions = Form.useWatch<readonly Question[] | undefined>('questions', { preserve: true }) ?? [];
+  const options = questions.flatMap((question, at) => {
+    const isReworded = findReworded(inForce, withOwnFields(question)) !== undefined;
+    return isReworded ? { value: question.id, label: t('followUp.question', { number: at + 1 }) } : [];
+  });
+  return (
+    options.length > 0 && (
+      <SelectField
+        name="corrections"
+        mode="multiple"
+        label={t('programme.corrections')}
+        extra={t('programme.correctionsHelp')}
+        options={options}
+      />
+    )
+  );
+}
+
 function OwnWording({ onChange }: { readonly onChange: (isOwn: boolean) => void }): ReactNode {
   const t = useTexts();
+  const corrections = Form.useWatch<readonly string[] | undefined>('corrections') ?? [];
   const questions = Form.useWatch<readonly Question[] | undefined>('questions', { preserve: true }) ?? [];
   // A question or an option that has just been added has no texts yet.
   const isBlank = questions.some((one) =>
     [one, ...(withOwnFields(one).options ?? [])].some((part) => !('texts' in part)),
   );
   const isOwn =
-    isBlank || needsClinician({ purpose: 'satisfaction', questions: questions.map(withOwnFields) });
+    isBlank ||
+    needsClinician({ purpose: 'satisfaction', corrections, questions: questions.map(withOwnFields) });
   useEffect(() => onChange(isOwn), [isOwn, onChange]);
   return isOwn && <Notice type="info" title={t('programme.ownWording')} />;
 }
@@ -88,6 +110,7 @@ interface EditedProgramme {
   /** Absent for a template. */
   readonly revision?: number;
   readonly draft: Plan;
+  readonly approved?: PlanView['approved'];
 }
 
 export function PlanForm({
@@ -122,13 +145,13 @@ export function PlanForm({
       days: sorted,
       questions: questions.map(withOwnFields),
     } as Plan;
-    await callApi('POST /api/follow-up/plans/:id', {
+    await callApi('POST /api/programmes/:id', {
       params: { id },
       body: { ...withoutBlanks(fields), revision: revision.current },
     });
     revision.current += 1;
     if (!needsClinician(fields))
-      await callApi('POST /api/follow-up/plans/:id/start', {
+      await callApi('POST /api/programmes/:id/start', {
         params: { id },
         body: { revision: revision.current },
       });
@@ -139,6 +162,7 @@ export function PlanForm({
       width={FORM_WIDTH}
       initial={{
         ...draft,
+        name: titleIn(draft.name, language),
         department: draft.department || (departments.length === 1 ? (departments[0]?.id ?? '') : ''),
         channels: stepsOf(draft).filter((one) => one !== undefined),
         questions: withKinds(draft.questions),
@@ -147,13 +171,16 @@ export function PlanForm({
       send={save}
       close={close}
     >
-      {plan.revision === undefined && (
-        <Notice
-          type="warning"
-          title={t('programme.notReviewed')}
-          description={t(`programmeHelp.${purpose}`)}
-        />
-      )}
+      {plan.revision === undefined &&
+        (purpose === 'clinical' ? (
+          <Notice
+            type="warning"
+            title={t('programme.notReviewed')}
+            description={t('programmeHelp.clinical')}
+          />
+        ) : (
+          <Notice type="info" title={t('programmeHelp.satisfaction')} />
+        ))}
       <FormWarnings id={id} draft={draft} />
       <Row gutter={16}>
         <TextField span={8} name="name" label={t('campaignField.name')} notBlank />
@@ -198,6 +225,7 @@ export function PlanForm({
       <Section name="what" />
       {purpose === 'satisfaction' && <OwnWording onChange={setNeedsApproval} />}
       <Questions purpose={purpose} />
+      {plan.approved && <Corrections inForce={plan.approved.questions} />}
       <IntegerField name="worryingScore" label={t('followUp.worryingScore')} />
       <Section name="how" />
       <Row gutter={16} align="bottom">

@@ -5,14 +5,13 @@ import { useLocation } from 'wouter';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { OBSTACLE_HINTS } from '#appliance/business/channels/campaigns/model/obstacles.ts';
 import { isClinical, needsClinician } from '#appliance/business/channels/programmes/model/plan.ts';
-import { PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.ts';
-import type { PlanView } from '#appliance/business/channels/programmes/schemas.ts';
-import { SURVEY_PREFIX } from '#appliance/business/channels/programmes/model/figures.ts';
 import {
+  PLAN_MANAGERS,
   RESULT_READERS,
   SURVEY_VIEWERS,
-} from '#appliance/business/channels/programmes/after-contact/model/roles.ts';
-import type { SurveySettingsView } from '#appliance/business/channels/programmes/after-contact/schemas.ts';
+} from '#appliance/business/channels/programmes/model/roles.ts';
+import type { PlanView, SurveySettingsView } from '#appliance/business/channels/programmes/schemas.ts';
+import { SURVEY_PREFIX } from '#appliance/business/channels/programmes/model/figures.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -50,7 +49,7 @@ function PlanState({ plan, reload }: { readonly plan: PlanView; readonly reload:
   const { isBusy, send } = useAction({ reload });
   const { id, draft, needsApproval, approved, lacksClinics, obstacle } = plan;
   const setEnrolling = (isEnrolling: boolean): void =>
-    send(() => callApi('POST /api/follow-up/plans/:id/enrolling', { params: { id }, body: { isEnrolling } }));
+    send(() => callApi('POST /api/programmes/:id/enrolling', { params: { id }, body: { isEnrolling } }));
   return (
     <Flex wrap gap={4} align="center">
       {approved && (
@@ -65,7 +64,7 @@ function PlanState({ plan, reload }: { readonly plan: PlanView; readonly reload:
           size="small"
           label={t('programme.end')}
           question={t('programme.endSure')}
-          onConfirm={() => send(() => callApi('POST /api/follow-up/plans/:id/end', { params: { id } }))}
+          onConfirm={() => send(() => callApi('POST /api/programmes/:id/end', { params: { id } }))}
         />
       )}
       {needsApproval && (
@@ -107,7 +106,9 @@ function usePlanRows(plans: readonly PlanView[], reload: () => void): readonly R
           <DialogButton {...button} label={t('common.edit')}>
             {(close) => <PlanForm plan={plan} close={close} />}
           </DialogButton>
-          {isEnrolling && draft.trigger === 'list' && <ImportPatients id={id} reload={reload} />}
+          {isEnrolling && draft.trigger === 'list' && (
+            <ImportPatients id={id} percent={draft.percent} reload={reload} />
+          )}
         </>
       ),
     };
@@ -183,7 +184,7 @@ function ProgrammeList(): ReactNode {
   const t = useTexts();
   const [kind, setKind] = useState<Row['kind']>();
   const [seesPlans, seesCampaigns] = [useHasRole(...PLAN_MANAGERS), useHasRole(...CAMPAIGN_VIEWERS)];
-  const plans = useApi('GET /api/follow-up/plans', { enabled: seesPlans });
+  const plans = useApi('GET /api/programmes', { enabled: seesPlans });
   const surveys = useApi('GET /api/surveys/settings', { enabled: useHasRole(...SURVEY_VIEWERS) });
   const campaigns = useApi('GET /api/campaigns', { enabled: seesCampaigns, refetchInterval: REFRESH_MS });
   const queries = [plans, surveys, campaigns].filter(({ isEnabled }) => isEnabled);

@@ -30,7 +30,7 @@ function IdentityForm({ task: { id, hasTwin }, reload }: TaskProps): ReactNode {
   const { isBusy, notice, send } = useSubmission({ form, reload });
   const verify = (body: { digits: string }): void =>
     send(
-      () => callApi('POST /api/follow-up/calls/:id/verify', { params: { id }, body }),
+      () => callApi('POST /api/programme-calls/:id/verify', { params: { id }, body }),
       ({ isVerified }) => {
         if (!isVerified) form.setFields([{ name: 'digits', errors: [t('followUp.mismatch')] }]);
       },
@@ -65,7 +65,7 @@ function QuestionForm(
   const kind = kindOf(question);
   const save = ({ value = '' }: { value?: string }): void =>
     send(() =>
-      callApi('POST /api/follow-up/calls/:id/answer', {
+      callApi('POST /api/programme-calls/:id/answer', {
         params: { id: task.id },
         body: { questionId: question.id, value },
       }).finally(reload),
@@ -113,7 +113,7 @@ function CurrentStep({ task, reload }: TaskProps): ReactNode {
 
 export default function Questionnaire({ reload }: Pick<TaskProps, 'reload'>): ReactNode {
   // With this key, the step is read again whenever the task is.
-  const query = useApi('GET /api/follow-up/calls', { queryKey: ['tasks', 'questionnaire'] });
+  const query = useApi('GET /api/programme-calls', { queryKey: ['tasks', 'questionnaire'] });
   return (
     <QueryResult query={query}>
       {({ task }) => task && <CurrentStep task={task} reload={reload} />}

@@ -3,7 +3,7 @@ import { Button, Card, Flex, Segmented, Select, Statistic } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import { isClinical } from '#appliance/business/channels/programmes/model/plan.ts';
-import { PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.ts';
+import { PLAN_MANAGERS, RESULT_READERS } from '#appliance/business/channels/programmes/model/roles.ts';
 import {
   ANSWERS_MIN,
   SURVEY_PREFIX,
@@ -15,8 +15,7 @@ import type {
   Remark,
   ResultDays,
   Results,
-} from '#appliance/business/channels/programmes/results/schemas.ts';
-import { RESULT_READERS } from '#appliance/business/channels/programmes/after-contact/model/roles.ts';
+} from '#appliance/business/channels/programmes/schemas.ts';
 import { lastDays } from '#cluster/base/calendar.ts';
 import { NO_VALUE, numberText, percentText } from '#cluster/base/formats.ts';
 import { sum } from '#cluster/base/lists.ts';
@@ -36,7 +35,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, QueryTable } from '#web-admin/ui/table.tsx';
 import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
-import { nameOf, reachKeyOf, titleIn } from '../model/results.ts';
+import { labelOf, nameOf, reachKeyOf, titleIn } from '../model/results.ts';
 import './programmes.css';
 
 const DEFAULT_DAYS = 90;
@@ -76,13 +75,13 @@ function barsOf(
 
 function QuestionCard({
   result,
-  periods,
+  results: { questions, periods },
 }: {
   readonly result: QuestionResult;
-  readonly periods: readonly string[];
+  readonly results: Results;
 }): ReactNode {
   const { t, language } = useI18n();
-  const { question, answers, average, trend } = result;
+  const { question, answers, average, counts, trend } = result;
   const bars = barsOf(result, language);
   const isShare = kindOf(question) === 'yesNo';
   const points = trend.map(
@@ -91,11 +90,12 @@ function QuestionCard({
   );
   const averageName = t(isShare ? 'results.yes' : 'results.average');
   return (
-    <Card size="small" title={textIn(question.texts, language)}>
+    <Card size="small" title={labelOf(result, questions, language)}>
       <p className="hint">
-        {averageName} {averageText(question, average)} · {t('results.answers')} {numberText(answers)}
+        {average !== null && `${averageName} ${averageText(question, average)} · `}
+        {t('results.answers')} {numberText(answers)}
       </p>
-      {average === null ? (
+      {counts.length === 0 ? (
         <p className="hint">{t('results.tooFew', { count: ANSWERS_MIN })}</p>
       ) : (
         <>
@@ -143,9 +143,9 @@ function RankingCard(props: {
         aria-label={t('results.question')}
         popupMatchSelectWidth={false}
         value={result.key}
-        options={questions.map(({ key, question }) => ({
-          value: key,
-          label: textIn(question.texts, language),
+        options={questions.map((one) => ({
+          value: one.key,
+          label: labelOf(one, questions, language),
         }))}
         onChange={props.rankBy}
       />
@@ -252,6 +252,12 @@ function ProgrammeResults({ id, days }: ProgrammeProps): ReactNode {
     <QueryResult query={query} isEmpty={({ reach }) => reach.length === 0} emptyText={t('results.none')}>
       {(results) => (
         <>
+          {results.waiting !== null && (
+            <Notice
+              type="info"
+              title={t('results.waiting', { count: results.waiting.answers, day: results.waiting.until })}
+            />
+          )}
           {results.closedUntil !== null && (
             <p className="hint">{t('results.wholeMonths', { day: results.closedUntil })}</p>
           )}
@@ -259,7 +265,7 @@ function ProgrammeResults({ id, days }: ProgrammeProps): ReactNode {
             <ReachCard reach={results.reach} />
             <RankingCard results={results} ranked={question} rankBy={rankBy} />
             {results.questions.map((result) => (
-              <QuestionCard key={result.key} result={result} periods={results.periods} />
+              <QuestionCard key={result.key} result={result} results={results} />
             ))}
           </div>
         </>
@@ -274,7 +280,7 @@ export default function ResultsPage(): ReactNode {
   const [location, navigate] = useLocation();
   const [[from, to], setDays] = useState(() => lastDays(DEFAULT_DAYS, nodeNowMs(), settings.zone));
   const { isBusy, send } = useAction();
-  const plans = useApi('GET /api/follow-up/plans', { enabled: useHasRole(...PLAN_MANAGERS) });
+  const plans = useApi('GET /api/programmes', { enabled: useHasRole(...PLAN_MANAGERS) });
   const surveys = useApi('GET /api/surveys/settings', { enabled: useHasRole(...RESULT_READERS) });
   const started = (plans.data ?? [])
     .filter(({ approved }) => approved !== null)

@@ -2,10 +2,15 @@
 import { Card, Form, Row } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
-import { FOLLOW_UP_SETTERS, PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.ts';
-import type { FollowUpSettings } from '#appliance/business/channels/programmes/schemas.ts';
-import { SURVEY_VIEWERS } from '#appliance/business/channels/programmes/after-contact/model/roles.ts';
-import type { SurveySettingsView } from '#appliance/business/channels/programmes/after-contact/schemas.ts';
+import {
+  FOLLOW_UP_SETTERS,
+  PLAN_MANAGERS,
+  SURVEY_VIEWERS,
+} from '#appliance/business/channels/programmes/model/roles.ts';
+import type {
+  FollowUpSettings,
+  SurveySettingsView,
+} from '#appliance/business/channels/programmes/schemas.ts';
 import type { SurveySettings } from '#cluster/schema/surveys.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -17,7 +22,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { PublicAddressField } from '../../public-address/ui/address-field.tsx';
-import { SurveyFields } from '../../surveys/ui/settings-fields.tsx';
+import { SurveyFields } from './survey-fields.tsx';
 
 type Values = FollowUpSettings & Pick<SurveySettings, (typeof SURVEY_FIELDS)[number]>;
 
@@ -48,7 +53,7 @@ function PlanFields(): ReactNode {
 }
 
 function SettingsForm(props: {
-  readonly plans: ApiResponse<'GET /api/follow-up/settings'> | undefined;
+  readonly plans: ApiResponse<'GET /api/programme-settings'> | undefined;
   readonly surveys: SurveySettingsView | undefined;
   readonly mayEdit: boolean;
   readonly reload: () => Promise<unknown>;
@@ -61,7 +66,7 @@ function SettingsForm(props: {
   const save = async ({ publicUrl = '', templateId = '', fromHour, toHour, ...ofSurveys }: Values) => {
     if (plans && form.isFieldsTouched([...PLAN_FIELDS])) {
       const body = withoutBlanks({ publicUrl, templateId, fromHour, toHour, version: versions.plans });
-      versions.plans = (await callApi('POST /api/follow-up/settings', { body })).version;
+      versions.plans = (await callApi('POST /api/programme-settings', { body })).version;
     }
     if (surveys && form.isFieldsTouched([...SURVEY_FIELDS])) {
       const body = withoutBlanks({ ...surveys.settings, ...ofSurveys, version: versions.surveys });
@@ -100,7 +105,7 @@ export default function SettingsPage(): ReactNode {
   const mayEdit = useHasRole(...OPERATOR_ROLES);
   // A user who can save sees only what they may change.
   const seesPlans = useHasRole(...(mayEdit ? FOLLOW_UP_SETTERS : PLAN_MANAGERS));
-  const plans = useApi('GET /api/follow-up/settings', { enabled: seesPlans });
+  const plans = useApi('GET /api/programme-settings', { enabled: seesPlans });
   const surveys = useApi('GET /api/surveys/settings', { enabled: useHasRole(...SURVEY_VIEWERS) });
   const queries = [plans, surveys].filter(({ isEnabled }) => isEnabled);
   const reload = () => Promise.all(queries.map((query) => query.refetch()));

@@ -6,7 +6,7 @@ import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { EXAMPLE_PLANS } from '#appliance/business/channels/programmes/model/examples.ts';
 import { isClinical } from '#appliance/business/channels/programmes/model/plan.ts';
 import { PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.ts';
-import type { SurveySettingsView } from '#appliance/business/channels/programmes/after-contact/schemas.ts';
+import type { SurveySettingsView } from '#appliance/business/channels/programmes/schemas.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
 import { Dialog } from '#web-admin/ui/layout.tsx';
 import { ActionButton, usePageAction } from '#web-admin/ui/page-action.tsx';
@@ -39,10 +39,26 @@ export function NewProgramme(props: {
   const plans = [...(mayPlan ? EXAMPLE_PLANS : [])].map(([key, plan]) => {
     const name = titleIn(plan.name, language);
     const about = `${t(`programmeKind.${isClinical(plan) ? 'clinical' : 'satisfaction'}`)} · ${whoText(plan)}`;
-    return { key, name, about, form: <PlanForm plan={{ draft: { ...plan, name } }} close={close} /> };
+    return {
+      key,
+      name,
+      about,
+      isUnreviewed: isClinical(plan),
+      form: <PlanForm plan={{ draft: { ...plan, name } }} close={close} />,
+    };
   });
   const other = (key: 'survey' | 'reminder' | 'broadcast' | 'clinic', mayUse: boolean, form: ReactNode) =>
-    mayUse ? [{ key, name: t(`programmeKind.${key}`), about: t(`programmeAbout.${key}`), form }] : [];
+    mayUse
+      ? [
+          {
+            key,
+            name: t(`programmeKind.${key}`),
+            about: t(`programmeAbout.${key}`),
+            isUnreviewed: false,
+            form,
+          },
+        ]
+      : [];
   const templates = [
     ...plans,
     ...other('survey', maySurvey, surveys && <SurveyForm view={surveys} survey={undefined} close={close} />),
@@ -67,11 +83,11 @@ export function NewProgramme(props: {
       {chosen === '' && (
         <Dialog title={t('programme.choose')} width={900} close={close}>
           <div className="programme-templates">
-            {templates.map(({ key, name, about }) => (
+            {templates.map(({ key, name, about, isUnreviewed }) => (
               <Button key={key} onClick={() => choose(key)}>
                 <b>{name}</b>
                 <span className="hint">{about}</span>
-                {EXAMPLE_PLANS.has(key) && <Tag>{t('programme.notReviewed')}</Tag>}
+                {isUnreviewed && <Tag>{t('programme.notReviewed')}</Tag>}
               </Button>
             ))}
           </div>

@@ -14,7 +14,7 @@ export function ProgrammesTodo(): ReactNode {
   const mayApprove = useHasRole(...PLAN_APPROVERS);
   // A compliance officer maps clinics too, but cannot read the plans.
   const mayMap = useHasRole(...CLINIC_MAPPERS.filter((role) => PLAN_MANAGERS.some((one) => one === role)));
-  const toApprove = useApi('GET /api/follow-up/plans', {
+  const toApprove = useApi('GET /api/programmes', {
     enabled: mayApprove,
     refetchInterval: TODO_REFRESH_MS,
     select: (plans) =>
@@ -22,12 +22,12 @@ export function ProgrammesTodo(): ReactNode {
         ({ needsApproval, isAuthor, draft }) => needsApproval && !isAuthor && needsClinician(draft),
       ).length,
   });
-  const toMap = useApi('GET /api/follow-up/plans', {
+  const toMap = useApi('GET /api/programmes', {
     enabled: mayMap,
     refetchInterval: TODO_REFRESH_MS,
     select: (plans) => plans.filter(({ isEnrolling, lacksClinics }) => isEnrolling && lacksClinics).length,
   });
-  const blocked = useApi('GET /api/follow-up/plans', {
+  const blocked = useApi('GET /api/programmes', {
     enabled: mayApprove || mayMap,
     refetchInterval: TODO_REFRESH_MS,
     select: (plans) => plans.filter(({ isEnrolling, obstacle }) => isEnrolling && obstacle !== null).length,

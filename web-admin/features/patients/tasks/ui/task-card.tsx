@@ -10,6 +10,7 @@ import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { getInstalled } from '#web-admin/ui/installed-features.ts';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { StoredText } from '#web-admin/ui/stored-text.tsx';
 import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { RevealNumber } from '../../../telephony/calls/ui/reveal-number.tsx';
 import { CallButton } from '../../tickets/ui/call-button.tsx';
@@ -45,7 +46,9 @@ export function Parts({ task, reload }: TaskProps): ReactNode {
     return (
       <Flex key={part.key} wrap gap="2px 8px" align="center" className="task-part">
         <Tag>{kindText(t, part.kind)}</Tag>
-        <span>{factsText(t, part)}</span>
+        <span>
+          <StoredText text={factsText(t, part)} />
+        </span>
         {Actions && <Actions task={task} part={part} reload={reload} />}
       </Flex>
     );

@@ -20,6 +20,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { StoredText } from '#web-admin/ui/stored-text.tsx';
 import { minuteText } from '#cluster/base/formats.ts';
 import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { CallButton } from './call-button.tsx';
@@ -273,7 +274,11 @@ export function TicketDrawer({
             {mayEdit ? (
               <Actions ticket={ticket} onReturned={isTicketStaff(account) ? undefined : close} />
             ) : null}
-            {ticket.description === '' ? null : <div className="ticket-text">{ticket.description}</div>}
+            {ticket.description === '' ? null : (
+              <div className="ticket-text">
+                <StoredText text={ticket.description} />
+              </div>
+            )}
             <LatestStep ticket={ticket} />
             <Facts ticket={ticket} />
             {access === 'manage' && ticket.channel === 'voicemail' ? (

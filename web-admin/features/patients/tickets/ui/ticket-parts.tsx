@@ -15,6 +15,7 @@ import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { StoredText } from '#web-admin/ui/stored-text.tsx';
 import { minuteText } from '#cluster/base/formats.ts';
 import { valueNamer } from '../model/name-values.ts';
 
@@ -62,7 +63,8 @@ export function TypeName({ ticket: { type } }: TicketProps): ReactNode {
 export function Title({ ticket }: TicketProps): ReactNode {
   return (
     <>
-      #{ticket.number} {ticket.subject === '' ? <TypeName ticket={ticket} /> : ticket.subject}
+      #{ticket.number}{' '}
+      {ticket.subject === '' ? <TypeName ticket={ticket} /> : <StoredText text={ticket.subject} />}
     </>
   );
 }

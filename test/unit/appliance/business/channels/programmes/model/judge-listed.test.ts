@@ -7,9 +7,9 @@ const FACTS = {
   isDeceased: false,
   hasNumber: true,
   isSampled: true,
-  earlier: [],
+  isEnrolled: false,
+  endReason: null,
 };
-const ENDED = { endReason: 'stopped', isCurrent: 0 } as const;
 
 cases<Partial<ListedFacts> | undefined>(
   'a row of a list',
@@ -21,10 +21,13 @@ cases<Partial<ListedFacts> | undefined>(
     ['whose record has no name', { name: undefined }, 'unknown'],
     ["of another department's patient, even a dead one", { isInScope: false, isDeceased: true }, 'unknown'],
     ['of a dead patient', { isDeceased: true }, 'deceased'],
-    ['of a patient who has declined', { earlier: [ENDED, { ...ENDED, endReason: 'declined' }] }, 'declined'],
-    ['of an enrolled patient', { earlier: [ENDED, { endReason: null, isCurrent: 1 }] }, 'unchanged'],
-    ['of a patient whom staff have taken out before', { earlier: [ENDED] }, 'add'],
-    ['outside the sample', { isSampled: false }, 'unchanged'],
+    ['of a patient who has declined', { endReason: 'declined' }, 'declined'],
+    ['of a patient who has opted out', { endReason: 'optedOut', isEnrolled: true }, 'optedOut'],
+    ['of a patient who is reported dead', { endReason: 'reportedDead' }, 'reportedDead'],
+    ['whose number is reported to be wrong', { endReason: 'wrongNumber' }, 'wrongNumber'],
+    ['of an enrolled patient', { isEnrolled: true, endReason: 'superseded' }, 'enrolled'],
+    ['of a patient whom another programme has asked', { endReason: 'superseded' }, 'superseded'],
+    ['outside the sample', { isSampled: false }, 'notSampled'],
     ['without a number', { hasNumber: false }, 'noNumber'],
   ],
 );

@@ -9,8 +9,8 @@ import {
   readSurveySettings,
   saveSurveySettings,
   sendsLinks,
-} from '#appliance/business/channels/programmes/after-contact/index.js';
-import { SurveyResponse } from '#appliance/business/channels/programmes/after-contact/schemas.js';
+} from '#appliance/business/channels/programmes/index.js';
+import { SurveyResponse } from '#appliance/business/channels/programmes/schemas.js';
 import { SurveySettingsSchema, type SurveySettings } from '#cluster/schema/surveys.js';
 import { withWordingApproval } from '#web-admin/http/approve-wording.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
@@ -19,10 +19,7 @@ import { routeWith } from '#web-admin/http/route.js';
 import { contactParams } from '../../telephony/calls/schemas.js';
 import { findCommonAddress, readUses } from '../public-address/uses.js';
 import type { Parts } from './feature.js';
-import {
-  RESULT_READERS,
-  SURVEY_VIEWERS,
-} from '#appliance/business/channels/programmes/after-contact/model/roles.js';
+import { RESULT_READERS, SURVEY_VIEWERS } from '#appliance/business/channels/programmes/model/roles.js';
 
 const SettingsView = Type.Object({
   version: Type.Integer(),
@@ -44,7 +41,7 @@ async function withAddress(
 
 const route = routeWith<Parts>();
 
-export const routes = {
+export const surveyRoutes = {
   'GET /api/surveys/settings': route({
     summary: 'Get the questionnaires, the sampling rules and the link settings, without the access key',
     access: SURVEY_VIEWERS,
@@ -106,5 +103,5 @@ export const routes = {
 };
 
 declare module '#web-admin/http/contract.js' {
-  interface Contract extends Readonly<typeof routes> {}
+  interface Contract extends Readonly<typeof surveyRoutes> {}
 }

@@ -1,7 +1,7 @@
 /** The settings that the surveys after a call or chat share: their tickets, and where and when their links are sent. */
 import { App, Button, Form, Row } from 'antd';
 import type { ReactNode } from 'react';
-import type { SurveySettingsView } from '#appliance/business/channels/programmes/after-contact/schemas.ts';
+import type { SurveySettingsView } from '#appliance/business/channels/programmes/schemas.ts';
 import type { SurveySettings } from '#cluster/schema/surveys.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';

@@ -1,0 +1,379 @@
+/** What becomes of real answers: their limits, their results, their tasks, and who may see them. */
+import { updateEnrolments } from '#appliance/business/channels/programmes/enrol.js';
+import { FollowUpFeature } from '#appliance/business/channels/programmes/feature.js';
+import { EXAMPLE_PLANS } from '#appliance/business/channels/programmes/model/examples.js';
+import type {
+  EnrolmentSummary,
+  Plan,
+  PlanView,
+  Results,
+} from '#appliance/business/channels/programmes/schemas.js';
+import { dayOf } from '#cluster/base/calendar.js';
+import { DAY_MS } from '#cluster/base/durations.js';
+import type { Question } from '#cluster/schema/questionnaire.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import type { ImportResponse } from '#web-admin/http/run-import.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import {
+  FollowUpScene,
+  HYPERTENSION,
+  SATISFACTION,
+  type Person,
+} from '#test/support/business/follow-up-scene.js';
+import { assert, spec } from '#test/support/spec.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+import { openTestStore } from '#test/support/store/test-store.js';
+
+const person = (index: number): Person => ({
+  id: `P${String(index)}`,
+  name: '王珅',
+  birth: '19500517',
+  number: String(13_911_110_000 + index),
+});
+const people = (count: number, first = 1) => Array.from({ length: count }, (_, at) => person(first + at));
+const WANG = person(1);
+const TAKES: Question = { id: 'medicine', kind: 'yesNo', texts: { zh: '您每天按医嘱服药吗？' } };
+const systolic = (limit: number, zh = '高压是多少？'): Question => ({
+  id: 'systolic',
+  kind: 'number',
+  texts: { zh },
+  min: 50,
+  max: 300,
+  ranges: [{ from: limit, to: 300, score: 0, level: 'emergency' }],
+});
+const asking = (...questions: Question[]): Partial<Plan> =>
+  ({ ...HYPERTENSION, worryingScore: undefined, channels: ['link'], questions }) as unknown as Plan;
+
+let store: StorePort;
+
+const query = (sql: string) => store.query([sql], 'weak', 5000);
+const json = async <T>(response: Promise<{ readonly body: string }>): Promise<T> =>
+  JSON.parse((await response).body) as T;
+const readTickets = async () =>
+  (await query('SELECT * FROM tickets ORDER BY number')).map((row) => ({
+    head: [
+      row['type'],
+      row['priority'],
+      row['department'],
+      row['patient_ref'] === null ? 'unnamed' : 'named',
+    ].join(' '),
+    text: dataKey.decrypt('tickets.description', String(row['description'])),
+  }));
+
+async function enrol(scene: FollowUpScene, patients: readonly Person[], id = 'heart'): Promise<void> {
+  const nurse = await scene.user('agent');
+  for (const one of patients) {
+    await scene.sendAdt('A08', one);
+    assert.is(
+      (await nurse(`programmes/${id}/patients`, { patientId: one.id, name: one.name })).body,
+      '{"isNew":true}',
+    );
+  }
+}
+
+/** Opens a patient's link, gives the date of birth, and then the answers. */
+async function respond(scene: FollowUpScene, patient: Person, ...values: string[]) {
+  const submit = scene.browse(await scene.untilToken(patient));
+  let page = await submit({ birth: patient.birth });
+  for (const value of values) page = await submit({ value });
+  return { page, submit };
+}
+
+async function readResults(scene: FollowUpScene, id: string, department = 'reception'): Promise<Results> {
+  await scene.until(
+    'the answers are counted',
+    async () => (await query('SELECT 1 FROM programme_untallied')).length === 0 || undefined,
+  );
+  const today = dayOf(scene.nodes.nowWallMs, 'Asia/Shanghai');
+  return json(
+    (await scene.user('supervisor', department))(`programmes/${id}/results?from=${today}&to=${today}`),
+  );
+}
+
+/** Gives the ward CARD to Pharmacy, which a satisfaction programme then rates. */
+async function ratePharmacy(scene: FollowUpScene, allClinics = ['reception']): Promise<void> {
+  const manager = await scene.user('dutyManager');
+  const { version } = await json<{ version: number }>(manager('clinic-map'));
+  const clinics = [{ code: 'CARD', name: '', departments: ['pharmacy'] }];
+  assert.is((await manager('clinic-map', { version, allClinics, clinics })).status, 200);
+}
+
+async function startAtPharmacy(scene: FollowUpScene, changes: Partial<Plan>, revision = 0): Promise<string> {
+  const supervisor = await scene.user('supervisor', 'pharmacy');
+  const saved = await supervisor('programmes/stay', {
+    ...SATISFACTION,
+    department: 'pharmacy',
+    channels: ['link'],
+    ...changes,
+    revision,
+  });
+  return saved.status === 200
+    ? (await supervisor('programmes/stay/start', { revision: revision + 1 })).body
+    : saved.body;
+}
+
+spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
+  before({ deadlineMs: 30_000 }, async (t) => {
+    store = await openTestStore(t);
+    await resetStore(store);
+  });
+
+  it('are judged by a corrected limit, whether the patient was enrolled, was asked or had answered before', async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    await scene.approve(asking(systolic(280), TAKES));
+    const [enrolled, asked, answered] = people(3) as [Person, Person, Person];
+    await enrol(scene, [enrolled, asked, answered]);
+    await scene.untilToken(enrolled);
+    const sessions = [await respond(scene, asked), await respond(scene, answered, '220')];
+    assert.equal(await readTickets(), []);
+
+    await scene.approve(asking(systolic(180, '收缩压是多少？'), TAKES));
+    const late = await respond(scene, enrolled);
+    assert.match(late.page, '收缩压是多少？');
+    assert.match(await sessions[0]!.submit({ question: '' }), '高压是多少？');
+    for (const { submit } of [late, sessions[0]!])
+      assert.match(await submit({ value: '220' }), 'Call 120 now');
+    assert.match(await sessions[1]!.submit({ value: '1' }), 'Call 120 now');
+    assert.equal(
+      (await readTickets()).map(({ head, text }) => `${head} ${/‼.*/.exec(text)?.[0] ?? ''}`),
+      ['收缩压', '高压', '高压'].map((name) => `followUp urgent reception named ‼ ${name}是多少？ 220`),
+    );
+  });
+
+  it('stay under the question as it was asked, unless the approver has seen the edit as a spelling correction', async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    await scene.approve(asking({ ...TAKES, texts: { zh: '您每天按医嘱服要吗？' } }));
+    await enrol(scene, people(5));
+    for (const one of people(5)) await respond(scene, one, '1');
+    const manager = await scene.user('dutyManager');
+    await manager('programmes/heart', { ...asking(TAKES), corrections: ['medicine'], revision: 2 });
+    const clinician = await scene.user('clinician');
+    const [plan] = await json<PlanView[]>(clinician('programmes'));
+    assert.equal(
+      [plan!.draft.corrections, plan!.approved!.questions[0]!.texts.zh],
+      [['medicine'], '您每天按医嘱服要吗？'],
+    );
+    await clinician('programmes/heart/approve', { revision: 3 });
+    await scene.approve(asking({ ...TAKES, texts: { zh: '您最近一周漏服过药吗？' } }));
+    const today = dayOf(scene.nodes.nowWallMs, 'Asia/Shanghai');
+    assert.equal(
+      (await readResults(scene, 'heart')).questions.map(({ question, counts, asked }) => [
+        question.texts.zh,
+        counts,
+        asked,
+      ]),
+      [
+        ['您最近一周漏服过药吗？', [], null],
+        ['您每天按医嘱服药吗？', [{ value: 1, count: 5 }], { from: today, to: today }],
+      ],
+    );
+  });
+
+  it('are reported under the text that each patient saw, and judged by the limit in force, in any order of edits', async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    const draw = (count: number): number => t.rng.bytes(1)[0]! % count;
+    let limit = 200;
+    await scene.approve(asking(systolic(limit, '读数0')));
+    const waiting = people(16);
+    const [enrolled, reading] = [[] as Person[], [] as Awaited<ReturnType<typeof respond>>[]];
+    const seen: string[] = [];
+    while (seen.length < 16) {
+      const step = draw(7);
+      if (step === 0) {
+        limit = 150 + 25 * draw(5);
+        await scene.approve(asking(systolic(limit, `读数${String(draw(3))}`)));
+      } else if (step <= 2 && waiting.length > 0) {
+        enrolled.push(waiting.pop()!);
+        await enrol(scene, enrolled.slice(-1));
+      } else if (step <= 4 && enrolled.length > 0)
+        reading.push(await respond(scene, enrolled.splice(draw(enrolled.length), 1)[0]!));
+      else if (reading.length > 0) {
+        const { page, submit } = reading.splice(draw(reading.length), 1)[0]!;
+        const value = 140 + 10 * draw(13);
+        const isEmergency = (await submit({ value: String(value) })).includes('Call 120 now');
+        assert.is(isEmergency, value >= limit, `${String(value)} against ${String(limit)}`);
+        seen.push(/读数\d/.exec(page)![0]);
+      }
+    }
+    assert.ok(new Set(seen).size > 1);
+    const { questions } = await readResults(scene, 'heart');
+    const reported = questions.flatMap(({ question, answers }) =>
+      Array<string>(answers).fill(question.texts.zh),
+    );
+    assert.equal(reported.toSorted(), seen.toSorted());
+  });
+
+  it('show on the same day to the department that runs a satisfaction programme', async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    await ratePharmacy(scene);
+    const options = ['网上', '窗口'].map((zh) => ({ texts: { zh }, score: 0, level: 'normal' }) as const);
+    const questions = [SATISFACTION.questions[0]!, { id: 'booked', texts: { zh: '您怎样挂号？' }, options }];
+    await scene.start({ channels: ['link'], questions });
+    for (const one of people(7)) await scene.sendAdt('A03', one);
+    for (const one of people(7)) await respond(scene, one, '4', '1');
+    const results = await readResults(scene, 'stay');
+    assert.equal(
+      [
+        results.waiting,
+        ...results.questions.map(({ answers, average, counts }) => [answers, average, counts.length]),
+      ],
+      [null, [7, 4, 1], [7, null, 1]],
+    );
+  });
+
+  it('wait for the end of the month for a rated department, which is told how many and until when', async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    await ratePharmacy(scene);
+    assert.match(await startAtPharmacy(scene, {}), 'version');
+    for (const one of people(7)) await scene.sendAdt('A03', one);
+    for (const one of people(7)) await respond(scene, one, '4');
+    const { waiting, questions, rankings } = await readResults(scene, 'stay', 'pharmacy');
+    assert.equal([waiting!.answers, questions[0]!.answers, rankings[0]!.rows], [7, 0, []]);
+
+    const days =
+      (Date.parse(waiting!.until) - Date.parse(dayOf(scene.nodes.nowWallMs, 'Asia/Shanghai'))) / DAY_MS;
+    for (const [moved, answers] of [
+      [days - 1, 0],
+      [days, 7],
+    ] as const) {
+      scene.movePanel(moved);
+      assert.is((await readResults(scene, 'stay', 'pharmacy')).questions[0]!.answers, answers);
+    }
+  });
+
+  it('cannot be sent to a rated department by any setting, nor by a later change of the clinic map', async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    await ratePharmacy(scene);
+    const all = {
+      ...SATISFACTION.questions[0]!,
+      ranges: [{ from: 1, to: 5, score: 0, level: 'worrying' } as const],
+    };
+    assert.match(
+      await startAtPharmacy(scene, { lowScoreDepartment: 'pharmacy' }),
+      /lowScoreDepartment.*is rated/,
+    );
+    assert.match(await startAtPharmacy(scene, { questions: [all] }), 'Flag only ratings up to 3');
+    assert.match(await startAtPharmacy(scene, { channels: ['agent'] }), 'its staff cannot ask');
+    assert.match(await startAtPharmacy(scene, {}), 'version');
+
+    for (const one of people(2)) await scene.sendAdt('A03', one);
+    await respond(scene, person(2), '1', '4', '4', '4', '我现在胸痛，喘不上气');
+    const manager = await scene.user('dutyManager');
+    const clinics = [{ code: 'CARD', name: '', departments: ['pharmacy', 'reception'] }];
+    await manager('clinic-map', { version: 1, allClinics: [], clinics });
+    await respond(scene, WANG, '1', '2');
+    const tickets = await readTickets();
+    assert.equal(
+      tickets.map(({ head, text }) => `${head} ${String(text.includes('不满意'))}`),
+      [
+        'complaint normal reception named true',
+        'followUp urgent pharmacy named false',
+        'complaint normal pharmacy unnamed false',
+      ],
+    );
+  });
+
+  it('become a complaint for any low rating, and for a remark that announces one', async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    await scene.start({ channels: ['link'], lowScoreDepartment: 'complaints' });
+    for (const one of people(3)) await scene.sendAdt('A03', one);
+    await respond(scene, person(1), '3', '1', '1', '1', '医生态度很差我要投诉');
+    await respond(scene, person(2), '4', '4', '4', '4', '收费有问题，我要投诉');
+    await respond(scene, person(3), '5', '5', '5', '5', '医生态度很好');
+    assert.equal(
+      (await readTickets()).map(({ head, text }) => `${head} ${text.slice(-4)}`),
+      Array<string>(2).fill('complaint normal complaints named 我要投诉'),
+    );
+  });
+
+  it('are all in the task of a nurse, who also sees, ends and restarts the enrolment', async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    await scene.approve({ ...HYPERTENSION, channels: ['link'] });
+    await enrol(scene, [WANG]);
+    await respond(scene, WANG, '1', '165', '95', '1');
+    const [ticket, ...others] = await readTickets();
+    assert.match(ticket!.text, /⚠.*165 mmHg\n.*95 mmHg\n.*服药吗？ 是$/);
+    assert.equal(others, []);
+
+    const [nurse, outsider] = [await scene.user('agent'), await scene.user('agent', 'pharmacy')];
+    const [{ id }] = await json<[EnrolmentSummary]>(nurse('enrolments/search', {}));
+    assert.match((await nurse(`enrolments/${id}?language=zh`)).body, '95 mmHg');
+    for (const action of ['stop', 'restart'])
+      assert.is((await outsider(`enrolments/${id}/${action}`, {})).status, 404);
+    for (const [path, body] of [
+      [`enrolments/${id}/restart`, {}],
+      ['programmes/heart/patients', { patientId: WANG.id, name: WANG.name }],
+    ] as const) {
+      await nurse(`enrolments/${id}/stop`, {});
+      assert.equal(await scene.readStatuses(), ['王珅 stopped']);
+      assert.is((await nurse(path, body)).status, 200);
+      assert.equal(await scene.readStatuses(), ['王珅 active']);
+    }
+  });
+
+  it('are refused from a nurse who has had no answered call to the patient', async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    await store.execute([scene.planAnsweredCall(person(2))], 5000);
+    await scene.start({ channels: ['agent'] });
+    await scene.sendAdt('A03', WANG);
+    await scene.tick(3);
+    const nurse = await scene.user('agent');
+    await nurse('tasks/take', { source: 'followUp' });
+    const { task } = await json<{ task: { id: string } }>(nurse('programme-calls'));
+    const save = () => nurse(`programme-calls/${task.id}/answer`, { questionId: 'overall', value: '5' });
+    assert.match((await save()).body, 'only after an answered call');
+    assert.equal(await query('SELECT 1 FROM follow_up_contacts WHERE answer_count > 0'), []);
+    await store.execute([scene.planAnsweredCall(WANG)], 5000);
+    assert.is((await save()).status, 200);
+  });
+
+  it('come from every row of a list unless a sample is asked for, and the preview says why a row is left out', async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    await scene.start({
+      ...EXAMPLE_PLANS.get('example-outpatient')!,
+      department: 'reception',
+      trigger: 'list',
+      channels: ['link'],
+    });
+    const listed = people(12);
+    for (const one of listed) await scene.sendAdt('A08', one);
+    await enrol(scene, [person(11)], 'stay');
+    await scene.nodes.centre.smsReply({ from: person(12).number, text: 'TD' });
+    await scene.until('the opt-out is read', async () => (await query('SELECT 1 FROM sms_opt_outs'))[0]);
+    const supervisor = await scene.user('supervisor');
+    const fileBase64 = Buffer.from(
+      ['患者编号,姓名', ...listed.map(({ id, name }) => `${id},${name}`)].join('\n'),
+    ).toString('base64');
+    const send = (search: string, accept?: string) =>
+      json<ImportResponse<object>>(supervisor(`programmes/stay/import${search}`, { fileBase64, accept }));
+    const sampled = (await send('?rows=sample')).preview.rows.slice(0, 10);
+    assert.ok(sampled.some(({ reason }) => reason === 'Not in the sample'));
+    const { rows, digest } = (await send('')).preview;
+    assert.equal(
+      rows.map(({ action, reason }) => reason ?? action),
+      [...Array<string>(10).fill('add'), 'Already enrolled', 'Has opted out'],
+    );
+    assert.equal((await send('', digest)).result, { count: 10 });
+    await scene.tick(2);
+    assert.is((await query('SELECT 1 FROM follow_up_enrolments WHERE end_reason IS NULL')).length, 11);
+  });
+
+  it("wait for no other patient's check, and the task list leaves the queue of checks to the job", async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    await scene.approve(asking(TAKES));
+    await enrol(scene, people(3));
+    const { submit } = await respond(scene, WANG);
+    await ratePharmacy(scene);
+    const countQueued = async () => (await query('SELECT DISTINCT key FROM follow_up_checks')).length;
+    await (
+      await scene.user('agent')
+    )('tasks');
+    assert.is(await countQueued(), 3);
+
+    await scene.sendAdt('A08', WANG, { patient: { 30: 'Y' } });
+    assert.match(await submit({ value: '1' }), 'no longer open');
+    assert.is(await countQueued(), 2);
+    await updateEnrolments(scene.nodes.site.a.features.find((one) => one instanceof FollowUpFeature)!.parts);
+    assert.is(await countQueued(), 0);
+  });
+});
