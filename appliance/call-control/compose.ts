@@ -18,6 +18,7 @@ import {
   wireCallbacks,
   wireConnectedIdentity,
   wireIvr,
+  wirePhoneCheck,
   wirePhones,
   wireRecording,
   wireSpeech,
@@ -50,6 +51,7 @@ function createParts(options: CallControlOptions): Parts {
     .add(wireAttendedTransfers)
     .add(wireQueue)
     .add(wirePhones)
+    .add(wirePhoneCheck)
     .add(wireInbound)
     .add(wireRecovery)
     .add(subscribeToCallEvents)

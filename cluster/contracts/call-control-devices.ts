@@ -19,6 +19,7 @@ import {
   type Schema,
 } from '../base/params.js';
 import type { LinePlans } from '../base/carrier-lines.js';
+import { PHONE_STEPS, type PhoneObservations } from './phone-check.js';
 import type { ConfigVersion } from './call-control-config.js';
 import type { RefusedRegistration } from './sip-engine.js';
 
@@ -101,6 +102,8 @@ export interface DeviceAnswer {
   readonly target: string;
   readonly status: number;
   readonly ms: number;
+  /** The User-Agent or Server header of the response. */
+  readonly userAgent?: string;
 }
 
 /** What a trunk's digit rules do with a number. */
@@ -179,6 +182,15 @@ export const DEVICE_METHODS = {
     number: optional(id),
     trial: optional(oneOf(...LINE_TRIALS)),
   }).returns<readonly LineStepResult[]>(),
+  /**
+   * Begins or continues a step of "Check this phone" on this node; without `step`, ends the check. With `hasCall`, this node
+   * rings the phone unless its call is still up.
+   */
+  checkPhone: method({
+    id,
+    step: optional(oneOf(...PHONE_STEPS)),
+    hasCall: boolean,
+  }).returns<PhoneObservations>(),
   /** Asks each device that is registered with this node for the seat to fetch its configuration. */
   resyncPhone: method({ id }).returns<readonly DeviceAnswer[]>(),
   /** Tries digit rules that have passed their schema, without saving them. Fails with CONFIG_INVALID. */

@@ -31,6 +31,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/call-control/calls/model/call-attendance.ts',
       'appliance/call-control/calls/model/call-emergency.ts',
       'appliance/call-control/calls/model/call-outcome.ts',
+      'appliance/call-control/diagnostics/model/rehearsal.ts',
       'appliance/call-control/emergency/',
       'appliance/call-control/emergency/emergency-feed.ts',
       'appliance/call-control/failover/model/find-cut-off.ts',

@@ -36,6 +36,7 @@ export { calendar } from './telephony/calendar/feature.js';
 export { phoneBook } from './telephony/phone-book/feature.js';
 export { flows } from './telephony/flows/feature.js';
 export { calls } from './telephony/calls/feature.js';
+export { phoneCheck } from './telephony/phone-check/feature.js';
 export { lineTest } from './telephony/line-test/feature.js';
 export { trunks } from './telephony/trunks/feature.js';
 export { queueMetrics } from './telephony/queue-metrics/feature.js';

@@ -127,6 +127,17 @@ export class PhoneRequests {
     command: FeatureCommand,
     homeNodeId: string,
   ): void {
+    const call = this.#openCall(incoming, seat, homeNodeId);
+    if (command === PROMPTED_LOGIN) void call.askForLogin((login) => this.command(seat.id, login));
+    else void call.run(this.command(seat.id, command));
+  }
+
+  /** Answers a phone's call with a prompt, and executes nothing. */
+  announce(incoming: IncomingCall, seat: TelephonySeat, prompt: string, homeNodeId: string): void {
+    void this.#openCall(incoming, seat, homeNodeId).run(Promise.resolve(prompt));
+  }
+
+  #openCall(incoming: IncomingCall, seat: TelephonySeat, homeNodeId: string): FeatureCodeCall {
     const { legs, signalling, media, prompts, clock, rng, log } = this.#options;
     const { legId } = incoming;
     const call: FeatureCodeCall = new FeatureCodeCall({
@@ -149,8 +160,7 @@ export class PhoneRequests {
     this.#featureCodeCalls.set(legId, call);
     // Publish this before the command runs; otherwise an agent who becomes ready would be rung immediately.
     this.#publishDialling();
-    if (command === PROMPTED_LOGIN) void call.askForLogin((login) => this.command(seat.id, login));
-    else void call.run(this.command(seat.id, command));
+    return call;
   }
 
   #publishDialling(): void {

@@ -11,6 +11,7 @@ import type { CallRegistry } from '../calls/call-registry.js';
 import type { ConferenceCommands } from '../conference/conference-commands.js';
 import type { Conferences } from '../conference/conferences.js';
 import type { KeyTest } from '../diagnostics/key-test.js';
+import type { PhoneCheck } from '../diagnostics/phone-check.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
 import type { Admission } from '../inbound/admission.js';
 import type { OverloadControl } from '../inbound/overload-control.js';
@@ -53,6 +54,7 @@ export interface AdminControl {
   readonly load: Pick<OverloadControl, 'isOverloaded'>;
   readonly ownCalls: Pick<OwnCalls, 'loops'>;
   readonly partner: Pick<Partner, 'status'>;
+  readonly phoneCheck: Pick<PhoneCheck, 'follow'>;
   readonly phones: Pick<PhoneRequests, 'command' | 'refused'>;
   readonly queue: Pick<AcdBridge, 'waiting'>;
   readonly ties: Pick<TieTrunks, 'alarms'>;

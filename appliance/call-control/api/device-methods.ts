@@ -201,8 +201,13 @@ export function deviceMethods(parts: DeviceParts): Handlers<Methods> {
     Promise.all(
       targets.map(async (target): Promise<DeviceAnswer> => {
         const startedMs = clock.monotonicMs();
-        const { status } = await ask(target);
-        return { target, status, ms: Math.round(clock.monotonicMs() - startedMs) };
+        const { status, userAgent } = await ask(target);
+        return {
+          target,
+          status,
+          ms: Math.round(clock.monotonicMs() - startedMs),
+          ...(userAgent !== undefined && { userAgent }),
+        };
       }),
     );
   return {
@@ -227,6 +232,8 @@ export function deviceMethods(parts: DeviceParts): Handlers<Methods> {
       const probe = planProbe(getDevice(kind, telephony.trunks, id), control.registrar.findServiceRoute(id));
       return askAll([probe.proxy ?? probe.uri], () => signalling.probe(probe.uri, probe));
     },
+    checkPhone: ({ id, step, hasCall }) =>
+      control.phoneCheck.follow(getDevice('phone', telephony.seats, id), step, hasCall),
     testLine: (request) => parts.lineTest.run(request),
     testPhones: async ({ ids }) => {
       const test = async (id: string) =>

@@ -13,6 +13,7 @@ import type { CallEvent, CallState, CallStep, EndReason } from '../calls/model/c
 import { openCall } from '../calls/model/next-call-state.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import type { CallObserver } from '../cdr/call-observer.js';
+import type { PhoneCheck } from '../diagnostics/phone-check.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
 import { LOOP_DETECTED, type OwnCalls } from '../emergency/own-calls.js';
 import type { TieTrunks } from '../emergency/tie-trunks.js';
@@ -46,6 +47,7 @@ export interface InboundHandlerOptions {
   readonly phones: Pick<PhoneRequests, 'onFeatureCode'>;
   readonly ivr: Pick<IvrApplication, 'start'>;
   readonly screening: Pick<CallScreening, 'intercept'>;
+  readonly phoneCheck: Pick<PhoneCheck, 'claims'>;
   readonly pickup: Pick<CallPickup, 'claims'>;
   readonly ownCalls: Pick<OwnCalls, 'rejects' | 'copies'>;
   readonly mainDepartment: () => string;
@@ -84,7 +86,7 @@ export class InboundHandler {
   }
 
   route(received: IncomingCall): void {
-    const { peers, tests, pickup, ties, ownCalls, signalling } = this.#options;
+    const { peers, tests, phoneCheck, pickup, ties, ownCalls, signalling } = this.#options;
     if (ties.claims(received)) return;
     const { legId, localAddress } = received;
     const peer = peers.find(received);
@@ -98,7 +100,12 @@ export class InboundHandler {
       );
       return;
     }
-    if (peer.kind === 'seat' && pickup.claims(incoming, peer.seat, this.#homeNodeIdOf(localAddress))) return;
+    const homeNodeId = this.#homeNodeIdOf(localAddress);
+    if (
+      peer.kind === 'seat' &&
+      [phoneCheck, pickup].some((one) => one.claims(incoming, peer.seat, homeNodeId))
+    )
+      return;
     if (tests.claims(incoming, peer)) return;
     // A copy of our own call gets a CDR without a department, which keeps it out of the missed calls.
     if (peer.kind === 'trunk' && ownCalls.rejects(incoming))

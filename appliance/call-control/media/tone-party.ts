@@ -18,6 +18,9 @@ const HEARD_MIN = 10;
 const KEY_FRAMES = 5;
 /** rtpengine passes on 40 ms of a tone before it turns it into an event (measured). That remnant must not count as the key. */
 const KEY_MS_MIN = 70;
+/** The delay of an echo, which is long enough to tell it from the handset's own sidetone. */
+const ECHO_FRAMES = 20;
+const SILENCE = toneFrame(0, 'PCMA');
 
 export class ToneParty implements TonePartyPort {
   readonly #socket: Socket;
@@ -33,6 +36,7 @@ export class ToneParty implements TonePartyPort {
   #keys: ToneDetector | undefined;
   #sequence: number;
   #timestamp: number;
+  #onEcho: (() => void) | undefined;
   #timer: Timer | undefined;
   #relayAddress: string | undefined;
 
@@ -100,13 +104,19 @@ export class ToneParty implements TonePartyPort {
       this.#timestamp = (this.#timestamp + SAMPLES) >>> 0;
       this.#packet.writeUInt16BE(this.#sequence, 2);
       this.#packet.writeUInt32BE(this.#timestamp, 4);
-      this.#pattern.shift()?.copy(this.#packet, HEADER_BYTES);
+      const frame = this.#pattern.shift() ?? (this.#onEcho && SILENCE);
+      frame?.copy(this.#packet, HEADER_BYTES);
       this.#socket.send(Buffer.from(this.#packet), port, address, () => undefined);
       // Timers are late. A stream that fell behind would drain the jitter buffer of a gateway.
       dueMs += FRAME_MS;
       this.#timer = this.#clock.schedule(Math.max(0, dueMs - this.#clock.monotonicMs()), send);
     };
     send();
+  }
+
+  echoTo(sdp: string, onPacket: () => void): void {
+    this.#onEcho = onPacket;
+    this.sendToneTo(sdp);
   }
 
   onHeard(hz: number, listener: () => void): void {
@@ -146,8 +156,18 @@ export class ToneParty implements TonePartyPort {
   #hear(packet: Buffer): void {
     this.#keys?.push(packet);
     this.#rest = Buffer.concat([this.#rest, packet.subarray(HEADER_BYTES)]);
-    for (; this.#rest.length >= SAMPLES; this.#rest = this.#rest.subarray(SAMPLES))
-      this.#count(findTone(this.#rest.subarray(0, SAMPLES), 'PCMA'));
+    for (; this.#rest.length >= SAMPLES; this.#rest = this.#rest.subarray(SAMPLES)) {
+      const frame = this.#rest.subarray(0, SAMPLES);
+      if (this.#onEcho === undefined) this.#count(findTone(frame, 'PCMA'));
+      else this.#echo(frame);
+    }
+    this.#onEcho?.();
+  }
+
+  /** Restores the delay after a pause in the audio, and drops what would make it grow. */
+  #echo(frame: Buffer): void {
+    if (this.#pattern.length === 0) this.#pattern = Array<Buffer>(ECHO_FRAMES).fill(SILENCE);
+    if (this.#pattern.length < 2 * ECHO_FRAMES) this.#pattern.push(frame);
   }
 
   #count(hz: number): void {

@@ -331,6 +331,8 @@ export interface ProbeAnswer {
   readonly isUntrusted: boolean;
   /** Sent only by another Wardline node. */
   readonly nodeReply?: string | undefined;
+  /** The User-Agent or Server header. */
+  readonly userAgent?: string | undefined;
 }
 
 export interface SignallingPort {

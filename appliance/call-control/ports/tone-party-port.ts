@@ -4,6 +4,8 @@ export interface TonePartyPort {
   readonly sdp: string;
   /** Sends the tone to the address in this SDP until the endpoint is closed. */
   sendToneTo(sdp: string): void;
+  /** Sends the audio that arrives back to the address in this SDP, a moment later, and reports each packet. */
+  echoTo(sdp: string, onPacket: () => void): void;
   /** Calls `listener` once, when the tone has lasted long enough to rule out noise. Register it before audio can arrive. */
   onHeard(hz: number, listener: () => void): void;
   /** Replaces the tone with DTMF tones, then with `counted`, and from then on with `lastHz`. */

@@ -32,6 +32,7 @@ import {
 import type { SrfApi, SrfRequest, SrfResponse } from './srf-types.js';
 
 const PROBE_TIMEOUT_MS = 4000;
+const USER_AGENT_LENGTH_MAX = 120;
 const NODE_REPLY_HEADER = 'X-Wardline-Reply';
 /** The reason phrase with which our engine reports an untrusted certificate (docs/integrator/sip-engine.md). */
 const UNTRUSTED = 'Certificate Not Trusted';
@@ -113,12 +114,13 @@ export class OutOfDialogRequests {
       const timer = this.#clock.schedule(PROBE_TIMEOUT_MS, () => {
         resolve({ status: 408, isUntrusted: false });
       });
-      const end = (status: number, reason = '', nodeReply?: string): void => {
+      const end = (status: number, reason = '', nodeReply?: string, userAgent?: string): void => {
         timer.cancel();
         resolve({
           status,
           isUntrusted: reason === UNTRUSTED,
           ...(nodeReply === undefined ? {} : { nodeReply }),
+          ...(userAgent === undefined ? {} : { userAgent: userAgent.slice(0, USER_AGENT_LENGTH_MAX) }),
         });
       };
       // Avoid the promise form: a response read together with the request's echo is emitted before a listener could be
@@ -128,7 +130,12 @@ export class OutOfDialogRequests {
         else
           request.on('response', (response: SrfResponse) => {
             if (response.status >= 200)
-              end(response.status, response.reason, header(response, NODE_REPLY_HEADER));
+              end(
+                response.status,
+                response.reason,
+                header(response, NODE_REPLY_HEADER),
+                header(response, 'User-Agent') ?? header(response, 'Server'),
+              );
           });
       });
     });

@@ -93,6 +93,7 @@ export function wireInbound(
     | 'hasPartner'
     | 'transfers'
     | 'phones'
+    | 'phoneCheck'
     | 'ownCalls'
   >,
   later: Later,
@@ -165,6 +166,7 @@ export function wireInbound(
     log,
   });
   const inbound = new InboundHandler({
+    phoneCheck: parts.phoneCheck,
     rejectedEmergencies,
     pickup,
     ownCalls: parts.ownCalls,

@@ -4,6 +4,7 @@ import { ConnectedIdentity } from '../agents/connected-identity.js';
 import { PhoneRequests } from '../agents/phone-requests.js';
 import { CallbackCalls } from '../callbacks/callback-calls.js';
 import { CallbackService } from '../callbacks/callback-service.js';
+import { PhoneCheck } from '../diagnostics/phone-check.js';
 import { TestCalls } from '../diagnostics/test-calls.js';
 import { AssistantTurns } from '../ivr/assistant-turns.js';
 import { FlowDestinations } from '../ivr/flow-destinations.js';
@@ -234,6 +235,29 @@ export function wirePhones(
     log,
   });
   return { phones };
+}
+
+/** Creates this node's part in "Check this phone". */
+export function wirePhoneCheck(
+  options: CallControlOptions,
+  { calls, legs, seats, phones }: Pick<Parts, 'calls' | 'legs' | 'seats' | 'phones'>,
+): Pick<Parts, 'phoneCheck'> {
+  const { node, serviceAddresses, telephony, nextCallId, media, signalling, clock, log } = options;
+  const phoneCheck = new PhoneCheck({
+    telephony,
+    seats,
+    phones,
+    legs,
+    media,
+    signalling,
+    openParty: options.openToneParty,
+    localAddress: () => serviceAddresses.get(node),
+    nextCallId,
+    newMediaCallId: calls.newMediaCallId.bind(calls),
+    clock,
+    log,
+  });
+  return { phoneCheck };
 }
 
 /** Keeps the phones' displays up to date. */

@@ -108,6 +108,7 @@ export function createSignallingListener({
   engine,
   inbound,
   legs,
+  phoneCheck,
   phones,
   recovery,
   refer,
@@ -122,7 +123,8 @@ export function createSignallingListener({
     onRenegotiation: legs.onRenegotiation.bind(legs),
     credentialsFor: legs.credentialsFor.bind(legs),
     onOfferAsked: withSendRecv,
-    onReferral: refer.onReferral.bind(refer),
+    onReferral: (legId, referral) =>
+      phoneCheck.onReferral(legId, referral) ?? refer.onReferral(legId, referral),
     answerNode: ties.answerNode.bind(ties),
     onRegister: phones.onRegister.bind(phones),
     onSubscribe: phones.onSubscribe.bind(phones),

@@ -42,6 +42,7 @@ import type { ConferenceCommands } from '../conference/conference-commands.js';
 import type { Conferences, MixerAccess } from '../conference/conferences.js';
 import type { FlowSource } from '../config/flow-config.js';
 import type { KeyTest } from '../diagnostics/key-test.js';
+import type { PhoneCheck } from '../diagnostics/phone-check.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
 import type { TonePartyPort } from '../ports/tone-party-port.js';
 import type { AutomatedCall } from '../dialer/automated-call.js';
@@ -206,6 +207,7 @@ export interface Parts {
   readonly partner: Partner;
   readonly peers: Peers;
   readonly phoneControl: PhoneControl;
+  readonly phoneCheck: PhoneCheck;
   readonly phones: PhoneRequests;
   readonly phoneWatch: PhoneWatch;
   readonly pickup: CallPickup;

@@ -1,4 +1,4 @@
-/** The desk phones that have asked for their configuration, and their approvals (web-admin/features/telephony/phones). */
+/** The desk phones that have asked for their configuration, their approvals and their checks (web-admin/features/telephony/phones). */
 import { defineTables } from '../table-rules.js';
 
 export const PHONES_TABLES = defineTables({
@@ -20,7 +20,18 @@ export const PHONES_TABLES = defineTables({
   until_wall_ms INTEGER NOT NULL
 )`,
   ],
+  migrations: {
+    81: [
+      // The last pass of "Check this phone" for each model.
+      `CREATE TABLE phone_checks (
+  model TEXT NOT NULL PRIMARY KEY,
+  extension TEXT NOT NULL,
+  passed_wall_ms INTEGER NOT NULL
+)`,
+    ],
+  },
   tables: {
+    phone_checks: { content: 'data', retention: 'bounded', merge: 'review', restore: 'never', encrypted: [] },
     provisioning_requests: {
       content: 'data',
       retention: {

@@ -463,6 +463,14 @@ const FAULTS: readonly Fault[] = [
   },
   {
     line: 'phones',
+    code: 'PHONE_UNCHECKED',
+    isUntested: true,
+    page: 'phones',
+    advice: /same model as 8007 \(Fanvil X4U\)/,
+    cause: (site) => site.userAgents.set('seat-8007', 'Fanvil X4U 2.12.20 0c383e008007'),
+  },
+  {
+    line: 'phones',
     code: 'PHONES_GUESSABLE',
     page: 'phones',
     advice: /easy to guess: 8001\./,

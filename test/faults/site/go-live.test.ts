@@ -13,6 +13,7 @@ import { wardline } from '#test/support/backup/backup-commands.js';
 import { CallLab } from '#test/support/box/call-lab.js';
 import { clock, LAN, makeTestBox, NODE_ADDRESSES, RELAXED_TIMERS } from '#test/support/box/test-box.js';
 import { RecordingClient } from '#test/support/panel/recording-client.js';
+import { checkPhone } from '#test/support/phones/installer.js';
 import type { PanelSession } from '#test/support/site/panel-session.js';
 import { MAIN_NUMBER, StorySite, type ConnectedCall } from '#test/support/site/story.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -115,9 +116,12 @@ spec('the go-live check in the lab', { deadlineMs: 150_000 }, (it, before) => {
       { agent: 'backup', user: 'backup', port: 5070, policy: { kind: 'return' } },
       'b',
     );
+    const phone = await site.registerPhone('8002', 'b');
+    assert.is((await checkPhone(site.lab, { id: 'seat-8002', phone, panel: operator })).state, 'passed');
+    await site.lab.phones.command({ do: 'forgetEnded' });
     call = await site.answer(await site.logInAgent('8005'), await site.dial(MAIN_NUMBER, '13800137402'));
     await site.logInAgent('8001');
-    for (const number of [2, 3, 4, 6, 7, 8, 9, 10, 11, 12])
+    for (const number of [3, 4, 6, 7, 8, 9, 10, 11, 12])
       await site.registerPhone(String(8000 + number), number % 2 === 0 ? 'b' : 'a');
     for (const trunk of ['main', 'backup'])
       await operator.post('test-calls', { number: '+861065129120', trunk });

@@ -34,6 +34,7 @@ export class FakeTones {
       onHeard: (hz, listener) => {
         if (hz !== END_HZ) endpoint.listener = listener;
       },
+      echoTo: () => undefined,
       sendPattern: () => undefined,
       onKey: () => undefined,
       heardMs: () => 0,

@@ -122,6 +122,7 @@ export const NOT_CARRIED_OUT: Readonly<Record<string, readonly ContractKey[]>> =
     'POST /api/calls/:callId/on-call',
     'POST /api/digit-rules/try',
     'POST /api/go-live/duty-mobile',
+    'POST /api/phones/:id/check',
     'POST /api/phones/:id/resync',
     'POST /api/phones/:id/test',
     'POST /api/routing/versions/:version/dry-run',

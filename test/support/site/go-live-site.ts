@@ -71,6 +71,8 @@ export class SimulatedGoLiveSite {
   readonly blockedAudio = new Map<string, readonly BlockedAudio[]>();
   /** SIP statuses, keyed by seat ID or by `<node> <trunk>`. The default is 200, and null means not registered. */
   readonly statuses = new Map<string, number | null>();
+  /** Keyed by seat ID. The default is a model that has passed its check. */
+  readonly userAgents = new Map<string, string>();
   /** Errors that requests fail with, keyed by `<node> <method>`, or by the ID of an inspected machine. */
   readonly errors = new Map<string, Error>();
   readonly machines = new Map<string, Partial<HostInspection>>();
@@ -176,7 +178,8 @@ export class SimulatedGoLiveSite {
 
   #answersOf(key: string): readonly DeviceAnswer[] {
     const status = this.statuses.get(key);
-    return status === null ? [] : [{ target: key, status: status ?? 200, ms: 1 }];
+    const userAgent = this.userAgents.get(key) ?? 'Yealink SIP-T31P 124.86.0.40';
+    return status === null ? [] : [{ target: key, status: status ?? 200, ms: 1, userAgent }];
   }
 
   #inspect(hostId: string): HostInspection {
@@ -295,6 +298,7 @@ export class SimulatedGoLiveSite {
           return {};
         },
       },
+      listCheckedModels: async () => ['Yealink SIP-T31P'],
       isTheftRiskAccepted: async () => this.isTheftRiskAccepted,
       isSpeechDeclined: async () => this.isSpeechDeclined,
       prompts: {

@@ -170,6 +170,14 @@ export const goLiveErrors = defineErrors({
     retryable: false,
     page: { zh: '以下话机已注册但无响应：{extensions}。请检查其电源，以及话机与节点之间的防火墙或 NAT。' },
   },
+  GO_LIVE_PHONE_UNCHECKED: {
+    message: 'no phone of the same model as {extension} ({model}) has passed its check',
+    action: 'Select “Check this phone” for one of them on the Phones page.',
+    retryable: false,
+    page: {
+      zh: '与 {extension} 同型号（{model}）的话机都未通过检测。请在“话机”页对其中一部点击“检测话机”。',
+    },
+  },
   GO_LIVE_PHONES_GUESSABLE: {
     message: 'these phones have a password that is easy to guess: {extensions}',
     action: 'Give each a new password.',

@@ -11,6 +11,7 @@ import { readSpeechChoice } from '../../patients/speech/pack-keeper.js';
 import { textsOf } from '../../platform/operations/texts.js';
 import { backupsOf } from '../../site/backups/routes.js';
 import { openDrillSite } from '../../site/drills/routes.js';
+import { listCheckedModels } from '../../telephony/phone-check/phone-checks.js';
 import { readChecklist } from './checklist.js';
 import type { GoLiveSite } from './checks/check.js';
 import type { Parts } from './feature.js';
@@ -39,6 +40,7 @@ function openSite(parts: Parts): GoLiveSite {
     prompts: parts.prompts,
     isSpeechDeclined: async () => (await readSpeechChoice(parts)).isDeclined,
     isTheftRiskAccepted: () => isTheftRiskAccepted(parts),
+    listCheckedModels: () => listCheckedModels(parts.store),
     backups: backupsOf(parts),
     rolesOf: (accountId) => {
       const account = identity.options.cache.findAccount(accountId);

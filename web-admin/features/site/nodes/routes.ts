@@ -71,6 +71,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'testLine',
     'testPhones',
     'resyncPhone',
+    'checkPhone',
   ]),
   admin: new Set<MethodName<Contracts['admin']>>([
     'abortHere',

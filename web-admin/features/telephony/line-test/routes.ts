@@ -10,11 +10,12 @@ import { DIAGNOSES } from '#cluster/schema/diagnosis.js';
 import { configErrors } from '#cluster/schema/errors.js';
 import { LINE_FINDINGS, LINE_STEPS, LINE_TRIALS } from '#cluster/schema/line-test.js';
 import { routeWith } from '#web-admin/http/route.js';
-import { servingAddressesOf, servingNodesOf } from '#web-admin/site-state/model/serving-site.js';
+import { servingAddressesOf } from '#web-admin/site-state/model/serving-site.js';
 import { askNode } from '../../platform/config-versions/call-nodes.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
 import { runLineTest } from './run-line-test.js';
+import { testingNodesOf } from './testing-nodes.js';
 
 const Step = Type.Object({
   step: Type.Enum(LINE_STEPS),
@@ -42,17 +43,6 @@ const Refusal = Type.Object({
 
 const optionalNumber = (description: string) =>
   Type.Optional(Type.String({ pattern: '^\\+?\\d{5,15}$', description }));
-
-/** Lists the serving nodes that can place a test call, which leaves from the node's own service address. */
-function testingNodesOf({ live, settings }: Parts): readonly string[] {
-  const { nodes, addresses } = live.siteSnapshot();
-  const isAway = (id: string): boolean =>
-    addresses.some(({ homeNodeId, holder }) => homeNodeId === id && (holder ?? id) !== id);
-  const ids = servingNodesOf(nodes).flatMap(({ nodeId, isControlReachable }) =>
-    isControlReachable && !isAway(nodeId) ? nodeId : [],
-  );
-  return ids.length === 0 || ids.includes(settings.node) ? [...new Set([settings.node, ...ids])] : ids;
-}
 
 /** The results are shown without their traces if the store is down. */
 function withTraces<T extends { readonly traceId?: string }>(

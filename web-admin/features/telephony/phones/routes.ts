@@ -18,6 +18,7 @@ import { configHints } from '#cluster/schema/hints.js';
 import { CONFIG_BYTES_MAX } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { version, VersionView } from '../../platform/config-versions/schemas.js';
+import { askAll, askToResync, probePhone } from './ask-phone.js';
 import { change, credentialsOf, problemsOf, type Changed } from './change-devices.js';
 import { deviceErrors } from './errors.js';
 import type { Parts } from './feature.js';
@@ -26,7 +27,7 @@ import { hints } from './messages.js';
 import { planAdmissions } from './model/plan-admissions.js';
 import { DEVICE_READERS } from './model/roles.js';
 import { provisioningRoutes, setUpProvisioning } from './provisioning-routes.js';
-import { askNode, callNodesOf } from '../../platform/config-versions/call-nodes.js';
+import { askNode } from '../../platform/config-versions/call-nodes.js';
 import { followMediaNetworks, watchBlockedAudio } from './rollout.js';
 import {
   Answers,
@@ -72,30 +73,6 @@ async function addOne(...args: Parameters<typeof change>): Promise<Changed> {
     const { code, message, action, retryable } = error;
     throw new OperatingError({ code, message, action, retryable, details: { problems } });
   }
-}
-
-/** Asks every reachable node. An error of this node, such as an unknown ID, fails the request. */
-async function askAll<T>(parts: Parts, ask: (node: string) => Promise<readonly T[]>): Promise<readonly T[]> {
-  const nodes = callNodesOf(parts).filter(({ isUp }) => isUp);
-  const asked = nodes.map(({ id }) => (id === parts.settings.node ? ask(id) : ask(id).catch(() => [])));
-  return (await Promise.all(asked)).flat();
-}
-
-function test(parts: Parts, id: string): Promise<Answers> {
-  return askAll(parts, async (node) => {
-    const answers = await askNode(parts, node, 'calls', 'testDevice', { kind: 'phone', id });
-    return answers.map((answer) => ({ ...answer, node }));
-  });
-}
-
-/** Uses the first node with which the phone is registered, so that it is told only once. */
-async function resync(parts: Parts, id: string): Promise<Answers> {
-  for (const { id: node } of callNodesOf(parts).filter(({ isUp }) => isUp)) {
-    const asked = askNode(parts, node, 'calls', 'resyncPhone', { id });
-    const answers = await (node === parts.settings.node ? asked : asked.catch(() => []));
-    if (answers.length > 0) return answers.map((answer) => ({ ...answer, node }));
-  }
-  return [];
 }
 
 /** Names the decision about the external emergency number in the audit log, if the options change it. */
@@ -271,7 +248,7 @@ export const routes = {
         await change(parts, session, { kind: 'resetPhone', id, isDeviceRevoked }, [action, id]),
       );
       if (isDeviceRevoked || phone.provisioningPath === null) return { ...phone, needsRestart: false };
-      const answers = await resync(parts, id).catch((error: unknown) => {
+      const answers = await askToResync(parts, id).catch((error: unknown) => {
         log.warn({ err: error, seat: id }, 'cannot tell the phone to fetch its new password');
         return [];
       });
@@ -283,7 +260,7 @@ export const routes = {
     access: OPERATOR_ROLES,
     params: phoneParams,
     response: Answers,
-    handle: ({ parts, params }) => test(parts, params.id),
+    handle: ({ parts, params }) => probePhone(parts, params.id),
   }),
   'POST /api/phones/:id/resync': route({
     summary: 'Tell the phone to fetch its configuration (NOTIFY check-sync)',
@@ -291,7 +268,7 @@ export const routes = {
     params: phoneParams,
     response: Answers,
     async handle({ parts, params: { id }, audit }) {
-      const answers = await resync(parts, id);
+      const answers = await askToResync(parts, id);
       if (answers.length > 0) audit('phoneResynced', id);
       return answers;
     },

@@ -53,6 +53,7 @@ export const Answers = frozen(
       target: Type.String(),
       status: Type.Integer({ description: 'The SIP status; 408 if there was no response.' }),
       ms: Type.Number(),
+      userAgent: Type.Optional(Type.String()),
     }),
   ),
 );

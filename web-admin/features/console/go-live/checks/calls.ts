@@ -13,6 +13,7 @@ import { externalTrunksOf, findFallbackObstacle } from '#firmware-config/derive/
 import { placeSelfTest, retryFor } from '../../../site/drills/drill-site.js';
 import { PATIENCE_MS } from '../../../site/drills/health-check.js';
 import { callAfterPartner } from '../../../telephony/line-test/run-line-test.js';
+import { modelOf } from '../../../telephony/phone-check/model/phone-model.js';
 import { describeBlocked } from '../../../telephony/phones/model/plan-admissions.js';
 import { mayKeepOneRegistration } from '../../../telephony/trunks/model/shared-account.js';
 import { goLiveErrors } from '../errors.js';
@@ -207,6 +208,13 @@ export const checkPhones: Check = async (site, problems) => {
     'GO_LIVE_PHONES_SILENT',
     registered.filter(({ id }) => !answersOf(id).some(isAlive)),
   );
+  const checked = await problems.attempt(site.node, site.listCheckedModels);
+  const answering = registered.filter(({ id }) => answersOf(id).some(isAlive));
+  for (const [model, [first]] of Map.groupBy(answering, ({ id }) => modelOf(answersOf(id))))
+    if (checked?.includes(model) === false)
+      problems.add(
+        goLiveErrors.GO_LIVE_PHONE_UNCHECKED({ model: model || '?', extension: first?.extension ?? '' }),
+      );
   return { phonesAnswering: phones.length };
 };
 

@@ -21,6 +21,8 @@ export interface GoLiveSite extends DrillSite {
   readonly prompts: Pick<PromptsPort, 'list' | 'speak'>;
   readonly isSpeechDeclined: () => Promise<boolean>;
   readonly isTheftRiskAccepted: () => Promise<boolean>;
+  /** The phone models that have passed "Check this phone". */
+  readonly listCheckedModels: () => Promise<readonly string[]>;
   readonly backups: Backups;
   /** Returns no roles for a disabled or unknown account. */
   readonly rolesOf: (accountId: string) => readonly string[];

@@ -15,6 +15,7 @@ import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
+import { PhoneCheckButton } from '../../phone-check/ui/phone-check-dialog.tsx';
 import type { Credentials, DeviceRequest, DevicesView } from '../schemas.ts';
 import { VENDORS } from '../model/vendors.ts';
 import { BlockedAudioNotice } from './blocked-audio.tsx';
@@ -58,6 +59,7 @@ function Actions({ phone, edit }: { readonly phone: Phone; readonly edit: () => 
           {t(name)}
         </SmallButton>
       ))}
+      <PhoneCheckButton phone={phone} />
       {credentials === undefined ? null : (
         <CredentialsDialog
           credentials={credentials}
