@@ -243,8 +243,14 @@ spec('conversations in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await page.getByRole('button', { name: '我来回复' }).press('Enter');
     await log().getByText('叫不醒').waitFor();
     await page.getByText('不是来电者的').waitFor();
+    const strip = page.locator('.emergency-strip');
+    await strip.getByText('有急救会话等待您回复').waitFor();
+    assert.is(await strip.getByText('暂无等待处理的急救').isVisible(), false);
+    await page.locator('.composer textarea').fill('请稍等');
+    await page.locator('.composer textarea').press('Enter');
+    await strip.getByText('暂无等待处理的急救').waitFor();
     await press('F9');
-    await dialog.getByText('患者尚未得到回复').waitFor();
+    await dialog.getByText('回复患者不等于处理完毕').waitFor();
     await page.locator('.conversation-choices button:focus').waitFor();
     await shoot('conversation-outcome');
     await press('1');

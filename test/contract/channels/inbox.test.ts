@@ -326,7 +326,7 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(await whereAre('plain', 'e1', 'e2'), ['queued', '1001', '1001']);
   });
 
-  it('does not let a user end an emergency without a reply or an outcome', async (t) => {
+  it('does not let a user end an emergency without an outcome, unless a callback is due', async (t) => {
     const { queueChat, write, dispatch, first, supervisor, whereAre, inbox, nodes } = await open(t);
     const end = async (id: string, outcome?: string, user = first) =>
       (await user(`POST conversations/${id}/end`, { disposition: '1', outcome })).error?.fields?.[0]?.path;
@@ -345,14 +345,30 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(await whereAre(...ids), ['1001', '1001', '1001', '1001']);
     for (const id of ['called', 'replied']) {
       await first(`POST conversations/${id}/messages`, REPLY);
-      await end(id);
     }
+    assert.equal([await end('called'), await end('replied')], [undefined, 'outcome']);
+    await end('replied', 'helped');
     await end('greeted', 'referred');
     await end('prank', 'nuisance');
     await nodes.tick();
     assert.equal(await whereAre(...ids), ['ended', 'ended', 'ended', 'ended']);
     // The patient who has asked for a callback is still waiting for it.
-    assert.equal(await listed('state'), ['emergency', 'referred', 'nuisance', 'conversation']);
+    assert.equal(await listed('state'), ['emergency', 'referred', 'nuisance', 'helped']);
+  });
+
+  it('keeps the emergency of a chat or an SMS open after a reply and a disposition', async (t) => {
+    const { write, text, dispatch, first } = await open(t);
+    await write('anonymous', '我爸突然胸口疼得厉害，喘不上气');
+    await text(LAY);
+    await dispatch(['1001']);
+    const refused: Record<string, string | undefined> = {};
+    for (const { conversationId, channel } of (await first('GET inbox')).conversations) {
+      await first(`POST conversations/${conversationId}/messages`, { messageId: 'm1', text: '请稍等' });
+      const { error } = await first(`POST conversations/${conversationId}/end`, { disposition: '1' });
+      refused[channel] = error?.fields?.[0]?.path;
+    }
+    assert.equal(refused, { chat: 'outcome', sms: 'outcome' });
+    assert.equal(await listed('state'), ['emergency', 'emergency']);
   });
 
   it('does not count an SMS that has failed as the reply to an emergency', async (t) => {
@@ -740,8 +756,9 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     await dispatch(['1001']);
     await write('asked', '点错了');
     await first('POST conversations/handled/messages', REPLY);
-    for (const id of ['handled', 'asked']) await first(`POST conversations/${id}/end`, { disposition: '1' });
-    assert.equal(await listed('id', 'state'), ['asked suspected', 'handled conversation']);
+    await first('POST conversations/handled/end', { disposition: '1', outcome: 'helped' });
+    await first('POST conversations/asked/end', { disposition: '1' });
+    assert.equal(await listed('id', 'state'), ['asked suspected', 'handled helped']);
   });
 
   it('asks by SMS, and advises 120 with no agent on duty and after an opt-out', async (t) => {

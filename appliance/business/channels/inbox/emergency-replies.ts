@@ -24,11 +24,13 @@ export function isOfferedTo(conversation: TrackedConversation, agentId: string, 
   return agent !== agentId && waitedMs >= OFFER_AFTER_MS[hasWritten === 1 ? 'laterReply' : 'firstReply'];
 }
 
-/** Ending a conversation after a reply closes its emergency, unless the patient has asked to be called. */
+/**
+ * Only an outcome closes an emergency. A user may end the conversation and leave the emergency open only if the patient has
+ * had a reply and has asked to be called.
+ */
 export function decideOutcomeNeed(conversation: TrackedConversation): ConversationSummary['outcomeNeed'] {
   const { state, callback, isUnresolved, isReplied } = conversation;
   if (isUnresolved === 0) return 'none';
   if (state === 'ended') return 'optional';
-  if (isReplied === 0) return 'required';
-  return callback === 'offered' ? 'none' : 'optional';
+  return isReplied === 0 || callback === 'offered' ? 'required' : 'optional';
 }

@@ -344,16 +344,17 @@ async function planEmergencyEnd(
   if (isUnresolved === 0)
     return state !== 'ended' && suspicion === 'asked' ? planListEntry(context, conversation) : [];
   const entry = await planListEntry(context, conversation);
-  if (outcome === undefined && decideOutcomeNeed(conversation) !== 'none') return entry;
-  const closing = { outcome: outcome ?? 'conversation', by, wallMs: context.clock.wallMs() } as const;
-  const isFinished: Statement =
-    outcome === undefined ? ["ended_by = 'agent' AND callback = 'offered'"] : inState('ended');
-  return [...entry, planCloseEmergency(context.dataKey, id, closing, conversationMeets(id, isFinished))];
+  if (outcome === undefined) return entry;
+  const closing = { outcome, by, wallMs: context.clock.wallMs() };
+  return [
+    ...entry,
+    planCloseEmergency(context.dataKey, id, closing, conversationMeets(id, inState('ended'))),
+  ];
 }
 
 /**
  * If the patient has already ended the conversation, this only stores the disposition and the outcome.
- * @throws PANEL_BAD_REQUEST if an emergency has neither a reply nor an outcome, CONVERSATION_CHANGED
+ * @throws PANEL_BAD_REQUEST if an emergency needs an outcome, CONVERSATION_CHANGED
  */
 export async function endConversation(
   context: InboxContext,
@@ -369,7 +370,9 @@ export async function endConversation(
   const { id } = conversation;
   const [unmoved, ...seen] = isUnmoved(conversation);
   // The write checks this, because the patient may be writing at this moment.
-  const mayEnd = outcome === undefined ? `${unmoved} AND (NOT ${IS_UNRESOLVED} OR ${IS_REPLIED})` : unmoved;
+  const mayStayOpen = `${IS_REPLIED} AND callback IS NOT 'offered'`;
+  const mayEnd =
+    outcome === undefined ? `${unmoved} AND (NOT ${IS_UNRESOLVED} OR (${mayStayOpen}))` : unmoved;
   const note =
     "UPDATE conversations SET disposition = ? WHERE id = ? AND state = 'ended' AND disposition IS NULL";
   await monitor.write([
@@ -382,6 +385,6 @@ export async function endConversation(
   throw outcome === undefined &&
     after?.agent === conversation.agent &&
     decideOutcomeNeed(after) === 'required'
-    ? badField('outcome', 'the emergency has had no reply', inboxHints.emergencyOutcome.en)
+    ? badField('outcome', 'an emergency needs an outcome', inboxHints.emergencyOutcome.en)
     : inboxErrors.CONVERSATION_CHANGED();
 }

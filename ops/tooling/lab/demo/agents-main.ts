@@ -49,7 +49,7 @@ async function answer(id: string): Promise<void> {
       id,
       agentId,
     ],
-    planCloseEmergency(dataKey, id, { outcome: 'conversation', wallMs }, [
+    planCloseEmergency(dataKey, id, { outcome: 'helped', wallMs }, [
       "EXISTS (SELECT 1 FROM conversations c WHERE c.id = ? AND c.agent = ? AND c.state = 'ended')",
       id,
       agentId,

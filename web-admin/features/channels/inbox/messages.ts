@@ -35,8 +35,8 @@ export const messages = {
   'inbox.endTitle': { en: 'End the conversation with a disposition', zh: '选择小结代码并结束会话' },
   'inbox.outcomeTitle': { en: 'What came of this emergency?', zh: '请选择急救的处理结果' },
   'inbox.outcomeRequired': {
-    en: 'The patient is still owed a reply. Reply, or choose an outcome.',
-    zh: '患者尚未得到回复。请先回复，或选择处理结果。',
+    en: 'A reply does not close an emergency. Stay in the conversation until you can choose an outcome.',
+    zh: '回复患者不等于处理完毕。请继续会话，直到可以选择处理结果。',
   },
   'inbox.replyFirst': { en: 'Back to the conversation', zh: '返回会话' },
   'inbox.leaveOpen': { en: 'Not finished: keep the emergency open', zh: '尚未处理完，保留急救事件' },

@@ -6,8 +6,8 @@ export const inboxHints = defineHints('inbox', {
   transferTarget: { en: 'Choose a department or an agent.', zh: '请选择科室或坐席。' },
   disposition: { en: 'Choose one of the disposition codes.', zh: '请选择一个小结代码。' },
   emergencyOutcome: {
-    en: 'This is an emergency. Reply to the patient first, or choose its outcome.',
-    zh: '这是急救会话。请先回复患者，或选择处理结果。',
+    en: 'This is an emergency. Choose its outcome.',
+    zh: '这是急救会话。请选择处理结果。',
   },
   replyDepartment: {
     en: 'Choose a department, or none for the whole hospital.',

@@ -30,14 +30,16 @@ export function WaitingEmergencies({ inbox, isOnCall, shownId, open }: WaitingEm
     });
   return (
     <>
-      {hidden === undefined ? null : (
+      {own.length === 0 ? null : (
         <Alert
           type="error"
           showIcon
           className="conversation-alert"
-          title={t('inbox.ownEmergency')}
+          title={`${t('inbox.ownEmergency')}${own.length > 1 ? ` · ${t('inbox.offerCount', { count: own.length })}` : ''}`}
           action={
-            <SmallButton onClick={() => open(hidden.conversationId)}>{t('inbox.answerNow')}</SmallButton>
+            hidden && (
+              <SmallButton onClick={() => open(hidden.conversationId)}>{t('inbox.answerNow')}</SmallButton>
+            )
           }
         />
       )}

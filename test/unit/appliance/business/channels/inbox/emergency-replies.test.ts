@@ -55,7 +55,11 @@ cases('the outcome of a conversation', (given: Given) => decideOutcomeNeed(conve
   ['is required although a callback was offered', { callback: 'offered' }, 'required'],
   ['is not needed once the emergency is closed', { isUnresolved: 0 }, 'none'],
   ['can be recorded after the end', { state: 'ended' }, 'optional'],
-  ['is not needed after a reply', { isReplied: 1, callback: 'offered' }, 'none'],
+  [
+    'is required after a reply, if there is no number to call',
+    { isReplied: 1, callback: 'offered' },
+    'required',
+  ],
   [
     'can be recorded if the patient has asked to be called',
     { isReplied: 1, callback: 'requested' },
