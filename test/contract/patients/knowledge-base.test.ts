@@ -141,6 +141,31 @@ spec('knowledge base', { deadlineMs: DEADLINE_MS }, (it, before) => {
     assert.equal(await users.agent.suggest('喂你好，请问是医院吗'), []);
   });
 
+  it("lets no author of an unreviewed change approve it, also after a colleague's later change", async () => {
+    const { author, reviewer, panel } = users;
+    const parking = { title: '停车', html: '<p>院内可以停车。</p>' };
+    const third = await logIn(panel, 'dutyManager');
+    const save = (user: typeof author, base: ArticleView, fields: object) =>
+      user.save('parking', { ...parking, latestVersionId: base.versionId, ...fields });
+    const refusalOf = async (user: typeof author, version: ArticleView) =>
+      (await user.act(version, 'approve')).error?.code;
+    const published = await author.act(await reviewer.save('parking', parking), 'approve');
+    const smsText = '请到东门停车。';
+    const edited = await save(author, published, { smsText });
+    const extended = await save(reviewer, edited, { smsText, examples: '在哪里停车' });
+    for (const user of [author, reviewer]) assert.is(await refusalOf(user, extended), 'ARTICLE_OWN_VERSION');
+    await reviewer.act(extended, 'discard');
+    const restored = await save(reviewer, extended, { smsText });
+    assert.is(await refusalOf(author, restored), 'ARTICLE_OWN_VERSION');
+    assert.is(await refusalOf(third, restored), undefined);
+    // An author may review again once the own change has been published or given up.
+    const abandoned = await save(author, restored, { smsText: '请到南门停车。' });
+    await author.act(abandoned, 'discard');
+    const last = await save(reviewer, abandoned, { smsText: '请到西门停车。' });
+    assert.is(await refusalOf(author, last), undefined);
+    await author.act(last, 'withdraw');
+  });
+
   it('shows agents a version only after a second person has approved it, and until it is withdrawn', async () => {
     const { agent, author, reviewer, panel } = users;
     const first = await author.save('deposit', { html: '<p onclick="x()">押金三千元。</p>' });

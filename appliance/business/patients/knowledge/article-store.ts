@@ -62,7 +62,9 @@ export interface NewVersion extends ArticleContent {
 type VersionRow = ResultRow<`SELECT ${typeof SMALL_COLUMNS} FROM article_versions`>;
 
 type ArticleRow = VersionRow &
-  Pick<TableRow<'article_versions'>, 'keywords' | 'html' | 'spoken' | 'examples' | 'sms_text'>;
+  Pick<TableRow<'article_versions'>, 'keywords' | 'html' | 'spoken' | 'examples' | 'sms_text'> & {
+    readonly authors?: string;
+  };
 
 /** For this long after a write through this node, reads go to the leader, so that the user sees the change. */
 const FRESH_MS = 2000;
@@ -76,6 +78,14 @@ const SMALL_COLUMNS = `version_id, article_id, number, state, saved_wall_ms, aut
 const CONTENT = 'keywords, html, spoken, examples, sms_text';
 const NEWEST_FIRST = 'ORDER BY number DESC, version_id DESC';
 const LATEST = `(SELECT version_id FROM article_versions WHERE article_id = ? ${NEWEST_FIRST} LIMIT 1)`;
+/**
+ * A version also contains the unreviewed changes of the versions before it, back to the last one that was published or
+ * given up. A discarded version whose text has been saved again was not given up.
+ */
+const AUTHORS = `(SELECT json_group_array(DISTINCT author) FROM article_versions WHERE article_id = v.article_id
+  AND number <= v.number AND number > (SELECT IFNULL(MAX(number), 0) FROM article_versions
+    WHERE article_id = v.article_id AND number < v.number AND (state IN ('published', 'withdrawn')
+      OR (state = 'discarded' AND (html, spoken, sms_text) <> (v.html, v.spoken, v.sms_text)))))`;
 const IS_VALID = "state = 'published' AND COALESCE(expires_on, '9') >= ?";
 const IS_ARCHIVED = `state IN ('withdrawn', 'discarded') AND NOT EXISTS (SELECT 1 FROM article_versions other
   WHERE other.article_id = v.article_id AND (other.number > v.number OR other.state = 'published'))`;
@@ -162,7 +172,8 @@ export class ArticleStore {
     const versions = await this.listVersions(articleId);
     const wanted =
       versionId ?? (versions.find(({ state }) => state === 'published') ?? versions[0])?.versionId;
-    const sql = `SELECT ${SMALL_COLUMNS}, ${CONTENT} FROM article_versions WHERE article_id = ? AND version_id = ?`;
+    const sql = `SELECT ${SMALL_COLUMNS}, ${CONTENT}, ${AUTHORS} AS authors /* string */
+      FROM article_versions v WHERE article_id = ? AND version_id = ?`;
     const [row] = await this.#read([sql, articleId, wanted ?? 0], true);
     return this.#articleOf(row, versions);
   }
@@ -367,6 +378,7 @@ export class ArticleStore {
       spoken: row.spoken,
       examples: row.examples,
       smsText: row.sms_text,
+      authorIds: JSON.parse(row.authors ?? '[]') as string[],
       versions,
     };
   }

@@ -120,7 +120,7 @@ export async function applyAction(
     readonly action: ArticleAction;
     readonly comment?: string;
   },
-  authoriseApproval: (version: VersionView) => void,
+  authoriseApproval: (version: ArticleView) => void,
 ): Promise<ArticleView> {
   const { articleId, versionId, action, comment = '' } = request;
   const { from, to } = TRANSITIONS[action];

@@ -32,13 +32,13 @@ export const articleErrors = defineErrors({
     note: 'After sanitising, the article has no text or more than 40,000 characters of HTML.',
   },
   ARTICLE_OWN_VERSION: {
-    message: 'the author of a version cannot approve it',
+    message: 'the author of an unreviewed change in a version cannot approve it',
     action: 'Ask another supervisor, duty manager or pharmacist to review it.',
     retryable: false,
     status: 403,
     page: {
-      en: 'You saved this version, so another person must approve it.',
-      zh: '此版本由您保存，须由另一人审核。',
+      en: 'This version contains your changes, so another person must approve it.',
+      zh: '此版本含有您的修改，须由另一人审核。',
     },
   },
   ARTICLE_NEEDS_PHARMACIST: {

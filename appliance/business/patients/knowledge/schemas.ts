@@ -60,6 +60,10 @@ export const ArticleView = frozen(
     }),
     examples: Type.String({ description: 'Questions that the article answers, one on each line.' }),
     smsText: Type.String({ description: 'What an agent may send to a caller. Empty if there is none.' }),
+    authorIds: Type.Array(Type.String(), {
+      description:
+        'The accounts whose unreviewed changes it contains, none of which may approve it. Empty except for editors.',
+    }),
     versions: Type.Array(VersionView, {
       description: 'The latest 100, newest first. Empty except for editors.',
     }),

@@ -195,7 +195,7 @@ export const routes = {
           decision: 'article',
           ownError: articleErrors.ARTICLE_OWN_VERSION,
           approverId: account.accountId,
-          requesterIds: [version.authorId],
+          requesterIds: version.authorIds,
           subject: version.title,
           detail,
         });

@@ -48,10 +48,14 @@ export function isEditor(roles: readonly string[]): boolean {
 
 /** Returns the error code that explains why the account may not approve the version, or undefined if it may. */
 export function findApprovalObstacle(
-  version: { readonly authorId: string; readonly isMedication: boolean; readonly isExpired: boolean },
+  version: {
+    readonly authorIds: readonly string[];
+    readonly isMedication: boolean;
+    readonly isExpired: boolean;
+  },
   account: { readonly accountId: string; readonly roles: readonly string[] },
 ): 'ARTICLE_OWN_VERSION' | 'ARTICLE_NEEDS_PHARMACIST' | 'ARTICLE_EXPIRED' | undefined {
-  if (version.authorId === account.accountId) return 'ARTICLE_OWN_VERSION';
+  if (version.authorIds.includes(account.accountId)) return 'ARTICLE_OWN_VERSION';
   if (version.isMedication && !account.roles.includes('pharmacist')) return 'ARTICLE_NEEDS_PHARMACIST';
   return version.isExpired ? 'ARTICLE_EXPIRED' : undefined;
 }
