@@ -55,8 +55,8 @@ export class PatientAccess implements Feature {
     if (!keys.isReady) return undefined;
     await queue.catchUp();
     const deadline = asksHis ? new Deadline(this.#context.clock, QUERY_MS) : undefined;
-    const { patients, isStale } = await directory.findByNumber(number, deadline, directory.latest);
-    if (patients.some((one) => !directory.isUnconfirmed(number, one))) return true;
+    const { patients, isStale } = await directory.findOwners(number, deadline);
+    if (patients.length > 0) return true;
     return isStale ? undefined : false;
   }
 

@@ -357,8 +357,7 @@ export class IdentityChecks {
     // A waiting message may take the number away from the patient.
     await queue.catchUp();
     const find = async (until?: Deadline): Promise<Matches> => {
-      const { patients, isStale } = await directory.findByNumber(claim.number, until, directory.latest);
-      const owners = patients.filter((one) => !directory.isUnconfirmed(claim.number, one));
+      const { patients: owners, isStale } = await directory.findOwners(claim.number, until);
       return {
         patients: owners.filter((one) => matchesProof(one.patient, claim.proof, claim.digits)),
         isRegistered: owners.length > 0,

@@ -24,6 +24,8 @@ export interface IndexedPatient {
   readonly inheritedPhones?: readonly string[];
   /** For display only, because it includes the numbers that are not confirmed. */
   readonly allPhones: readonly string[];
+  /** When the HIS last stated the patient's numbers. A booking or a report does not count. */
+  readonly phonesWallMs: number;
   readonly changedWallMs: number;
   /** When each list was last fetched from the HIS. The names without `Owned` are those of release 1.3 (assumed-items.ts). */
   readonly syncedWallMs: Readonly<Partial<Record<ItemKind | `${ItemKind}Owned`, number>>>;
@@ -235,6 +237,12 @@ export class IndexReader {
       ...(inheritedPhones.length > 0 && { inheritedPhones }),
       hasLoadedNumbers: [record, ...merged].some(
         (one) => one.unconfirmedPhones !== undefined || inheritedPhonesOf(one).length > 0,
+      ),
+      phonesWallMs: Math.max(
+        ...[record, ...merged].flatMap(({ statedWallMs }) => [
+          statedWallMs.homePhones ?? 0,
+          statedWallMs.workPhones ?? 0,
+        ]),
       ),
       changedWallMs: row.changed_wall_ms,
       syncedWallMs: Object.fromEntries(syncs.toSorted(([, a], [, b]) => a - b)),

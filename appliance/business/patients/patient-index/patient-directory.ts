@@ -2,12 +2,15 @@
  * Answers questions about patients. It asks the HIS if an interface can be asked, stores the answer in the index, and then
  * reads the index. If the HIS does not answer in time, the index alone is used and the result is marked as stale.
  */
+import { nowOf } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { findResidentId, isValidResidentId } from '#cluster/base/written-text.js';
 import type { Freshness } from '#cluster/contracts/business.js';
 import type { Patient } from '#cluster/contracts/patient.js';
 import { capabilitiesOf } from '#cluster/schema/his-capabilities.js';
 import { DAYS_AHEAD, type OperationName } from '#cluster/schema/his-catalogue.js';
 import type { InterfaceUse } from '#cluster/schema/interfaces.js';
+import { LISTED } from '#cluster/store/store.js';
 import type { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import {
@@ -69,6 +72,9 @@ const POLLS: Readonly<Partial<Record<OperationName, OperationName>>> = {
 
 /** Bounds one transaction, whatever the HIS returns. */
 const RESULTS_MAX = 200;
+const NUMBER_VALID_MS = DAY_MS;
+/** The log is read because the messages may arrive at the other node. */
+const DELIVERED = `SELECT 1 FROM his_messages WHERE wall_ms > ? AND direction = 'in' AND interface_id IN ${LISTED} LIMIT 1`;
 const POLLED = "SELECT ref FROM his_polled WHERE ref IN (SELECT value FROM json_each(?)) AND digest <> ''";
 
 /** A doubled row is stored with its doubt. Its own status would end the doubt, which would then restart at each query. */
@@ -215,6 +221,20 @@ export class PatientDirectory {
     const isNamed = ({ ref, mergedRefs }: IndexedPatient): boolean =>
       [ref, ...mergedRefs].some((one) => named.includes(one));
     return { patients: patients.filter(isNamed), isStale: false };
+  }
+
+  /**
+   * Returns the patients whose identity a number can prove. The HIS must confirm the number now, or have done so within a
+   * day, by stating it or by delivering its changes. A site that has no interface for patients relies on its files.
+   */
+  async findOwners(number: string, deadline?: Deadline): Promise<FoundPatients> {
+    const { patients, isStale } = await this.findByNumber(number, deadline, this.latest);
+    const owners = patients.filter((one) => !this.isUnconfirmed(number, one));
+    const sinceWallMs = nowOf(this.#context.clock) - NUMBER_VALID_MS;
+    if (this.hasFeed ? await this.#hasFeedDelivered(sinceWallMs) : !isStale)
+      return { patients: owners, isStale };
+    const canAsk = this.#parts.links.findFor('patients')?.adapter.findPatients !== undefined;
+    return { patients: owners.filter((one) => one.phonesWallMs > sinceWallMs), isStale: isStale || !canAsk };
   }
 
   /**
@@ -365,6 +385,12 @@ export class PatientDirectory {
     const events = [this.eventOf(stated)];
     const doubt = await reviews.submitOrHold('Patient', { interfaceId: config.id, events, isCurrent: true });
     return doubt === undefined ? [keys.patientRef(stated.id)] : [];
+  }
+
+  async #hasFeedDelivered(sinceWallMs: number): Promise<boolean> {
+    if (this.#feedsOf('pollPatients').some((link) => link.isCurrent('pollPatients'))) return true;
+    const ids = JSON.stringify(this.#feedsOf('receivePatients').map(({ config }) => config.id));
+    return (await this.#context.store.readLatest([DELIVERED, sinceWallMs, ids])).length > 0;
   }
 
   #feedsOf(capability: OperationName): readonly InterfaceLink[] {

@@ -38,10 +38,12 @@ function fakeDirectory(patients: readonly Patient[]) {
     isStale: false,
     hisQueries: 0,
     isUnconfirmed: () => false,
-    findByNumber(number: string, deadline?: Deadline): Promise<object> {
+    findOwners(number: string, deadline?: Deadline): Promise<object> {
       if (deadline !== undefined) this.hisQueries += 1;
       return Promise.resolve({
-        patients: this.indexed.filter(({ patient }) => patient.phones?.includes(number)),
+        patients: this.indexed.filter(
+          ({ patient }) => patient.phones?.includes(number) && !this.isUnconfirmed(),
+        ),
         isStale: this.isStale,
       });
     },

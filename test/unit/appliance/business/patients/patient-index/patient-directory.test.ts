@@ -1,6 +1,7 @@
 import { Deadline } from '#appliance/business/base/deadline.js';
 import { PatientDirectory } from '#appliance/business/patients/patient-index/patient-directory.js';
 import { FakeClock } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { openLog } from '#cluster/base/log.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
 import { cases } from '#test/support/cases.js';
@@ -91,6 +92,71 @@ cases(
     ['not without a merge or a file', { mergedRefs: [] }, false],
   ],
 );
+
+interface Copy {
+  readonly ageMs: number;
+  readonly source: 'query' | 'feed' | 'poll' | 'file';
+  /** The query fails, the feed has been silent, or the poll is behind. */
+  readonly isDown?: true;
+  readonly hasLoadedNumbers?: true;
+}
+
+async function findOwners({ ageMs, source, isDown, hasLoadedNumbers }: Copy) {
+  const clock = new FakeClock({ wallMs: 1000 * DAY_MS });
+  const config = {
+    query: { kind: 'hl7' },
+    feed: { id: 'feed', kind: 'hl7', inbound: {} },
+    poll: mapped('pollPatients'),
+    file: { kind: 'hl7' },
+  }[source];
+  const link = {
+    config,
+    adapter: { findPatients: () => [] },
+    status: { health: source === 'query' && isDown ? 'down' : 'up' },
+    isCurrent: () => !isDown,
+  };
+  const readLatest = async ([, sinceWallMs, ids]: readonly unknown[]) =>
+    !isDown && sinceWallMs === 999 * DAY_MS && ids === '["feed"]' ? [{}] : [];
+  const directory = new PatientDirectory(
+    { clock, log, store: { readLatest }, isServing: () => true } as never,
+    {
+      keys: { findPhoneKey: String, isRegistered: () => false },
+      links: { all: [link], findFor: () => (source === 'query' ? link : undefined) },
+      queue: { overdue: [] },
+    } as never,
+  );
+  const indexed = { mergedRefs: [], patient: {}, hasLoadedNumbers, phonesWallMs: clock.wallMs() - ageMs };
+  Object.assign(directory.latest, { findByKey: async () => [indexed] });
+  const { patients, isStale } = await directory.findOwners(NUMBER);
+  return `${String(patients.length)} ${isStale ? 'stale' : 'current'}`;
+}
+
+cases('the owners of a number', findOwners, [
+  [
+    'include a recent copy while the HIS is down',
+    { source: 'query', isDown: true, ageMs: DAY_MS - 1 },
+    '1 stale',
+  ],
+  [
+    'exclude a copy of a day while the HIS is down',
+    { source: 'query', isDown: true, ageMs: DAY_MS },
+    '0 stale',
+  ],
+  ['include an old copy while the feed delivers', { source: 'feed', ageMs: 180 * DAY_MS }, '1 current'],
+  [
+    'exclude an old copy while the feed is silent',
+    { source: 'feed', isDown: true, ageMs: DAY_MS },
+    '0 stale',
+  ],
+  ['include an old copy while the poll is current', { source: 'poll', ageMs: 180 * DAY_MS }, '1 current'],
+  [
+    'exclude an old copy while the poll is behind',
+    { source: 'poll', isDown: true, ageMs: DAY_MS },
+    '0 stale',
+  ],
+  ['include an old copy at a site that has only files', { source: 'file', ageMs: 180 * DAY_MS }, '1 current'],
+  ['exclude an unconfirmed number', { source: 'feed', ageMs: 0, hasLoadedNumbers: true }, '0 current'],
+]);
 
 const mapped = (...names: string[]) => ({
   kind: 'sql',
