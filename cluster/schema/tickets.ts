@@ -38,7 +38,7 @@ export type TicketChannel =
   | 'import'
   | 'manual';
 
-/** The SLA of one priority, counted from the creation of a ticket. */
+/** The SLA of one priority, counted from the creation of a ticket and from each hand-over. */
 export interface SlaTarget {
   readonly priority: TicketPriority;
   readonly responseMinutes: number;

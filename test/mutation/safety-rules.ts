@@ -95,6 +95,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
     sources: [
       'appliance/business/base/new-destination.ts',
       'appliance/business/patients/access/',
+      'appliance/business/patients/tickets/model/hand-over.ts',
       'appliance/business/patients/tickets/model/ticket-access.ts',
       'appliance/business/patients/assistant/model/spoken-turn.ts',
       'appliance/business/patients/assistant/model/switchboard.ts',

@@ -108,6 +108,12 @@ export const TICKETS_TABLES = defineTables({
       'ALTER TABLE tickets ADD COLUMN rated TEXT',
       'CREATE INDEX tickets_rated ON tickets (rated) WHERE rated IS NOT NULL',
     ],
+    82: [
+      // No user has entered `concerned`: it is the department to which the complaint was sent.
+      'ALTER TABLE tickets ADD COLUMN is_inferred INTEGER NOT NULL DEFAULT 0',
+      `UPDATE tickets SET concerned = department, is_inferred = resolved_wall_ms IS NULL
+  WHERE type = 'complaint' AND owner IS NOT NULL AND concerned IS NULL`,
+    ],
   },
   tables: {
     tickets: {

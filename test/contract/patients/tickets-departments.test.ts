@@ -17,26 +17,10 @@ import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import { seedTickets } from '#test/support/tickets/seed-tickets.js';
+import { attempt, open } from '#test/support/tickets/ticket-requests.js';
 import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 
 const NOW_WALL_MS = Date.parse('2027-02-01T00:30:00+08:00');
-
-let keys = 0;
-async function open(user: User, fields: object = {}): Promise<string> {
-  const body = { requestKey: String(++keys), type: 'complaint', department: 'complaints', ...fields };
-  const answer = await user<{ ticketId: string }>('POST', 'tickets', body);
-  assert.is(answer.httpStatus, 200, JSON.stringify(answer));
-  return `tickets/${answer.ticketId}`;
-}
-
-/** Returns the field or else the code of the error, or `ok`. */
-async function attempt(user: User, method: 'PATCH' | 'POST', path: string, body: object): Promise<string> {
-  const { revision = 1 } = await user<Partial<TicketView>>('GET', path);
-  const { error } = await (method === 'PATCH'
-    ? user(method, path, { revision, change: body })
-    : user(method, `${path}/steps`, { revision, text: '', ...body }));
-  return error?.fields?.[0]?.path ?? error?.code ?? 'ok';
-}
 
 const search = (user: User, words: string, more: object = {}) =>
   user<FoundTickets>('POST', 'tickets/search', { search: words, searchesText: true, ...more });

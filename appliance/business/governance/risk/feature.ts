@@ -162,6 +162,7 @@ export class RiskFeature implements Feature {
         priority: 'high',
         department: RISK_DEPARTMENT,
         channel: 'risk',
+        rated: account ?? undefined,
         phone: typeof number === 'string' ? decryptForDisplay(dataKey, 'risk_events.number', number) : '',
         subject: `${names.zh} ${names.en}${who}`,
         description: `${minutes} 分钟内计数达到 ${count}，详见“风险防控”页面。\nCounted ${count} within ${minutes} minutes. See the Fraud and risk page.`,

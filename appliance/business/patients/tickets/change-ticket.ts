@@ -13,9 +13,11 @@ import { withReadPhone } from './read-phone.js';
 import { loadSla } from './sla.js';
 import type { TicketStatus } from '#cluster/schema/tickets.js';
 import { ticketErrors } from './errors.js';
-import { checkEntered, checkNewType } from './forms.js';
-import { encryptFields } from './open-ticket.js';
-import { fieldsOf, planEvent, type TicketRow } from './ticket-store.js';
+import { planEscalation, SLA_STAGES } from './escalation.js';
+import { checkEntered, checkNewType, loadParties } from './forms.js';
+import { encryptFields, orNull } from './open-ticket.js';
+import { fieldsOf, planEvent, type NewEvent, type TicketRow } from './ticket-store.js';
+import { decideReprioritisedDue } from './model/hand-over.js';
 import { ticketHints } from './model/hints.js';
 import {
   actionsOfChange,
@@ -24,16 +26,17 @@ import {
   isTicketStaff,
   listActions,
 } from './model/ticket-access.js';
+import { isUnresolved } from './model/ticket-rules.js';
 
 type Columns = Record<string, SqlValue>;
-type Place = Pick<TicketRow, 'type' | 'department'>;
+type Place = Pick<TicketRow, 'type' | 'department'> & Partial<Pick<TicketRow, 'rated'>>;
 
 const TEXT_FIELDS = ['subject', 'description', 'phone'] as const;
 const LISTED_FIELDS = ['type', 'department', 'owner', 'source', 'cause', 'concerned'] as const;
 const CODED_FIELDS = ['status', 'priority', ...LISTED_FIELDS, 'assignee', 'rating'] as const;
 
-function mayBeAssigned(account: AccountRecord, { type, department }: Place): boolean {
-  const access = decideAccess(account, { type, department, owner: null });
+function mayBeAssigned(account: AccountRecord, place: Place): boolean {
+  const access = decideAccess(account, { ...place, owner: null });
   return !account.isDisabled && (access === 'manage' || access === 'handle');
 }
 
@@ -58,10 +61,9 @@ export function checkAssignee({ accounts }: ServiceContext, assignee: string, pl
 
 /** A reopened ticket keeps the time of its first response, and loses its rating. */
 function statusColumns(ticket: TicketRow, status: TicketStatus, nowWallMs: number): Columns {
-  const isResolved = status === 'resolved' || status === 'closed';
   return {
     responded_wall_ms: ticket.responded_wall_ms ?? nowWallMs,
-    resolved_wall_ms: isResolved ? (ticket.resolved_wall_ms ?? nowWallMs) : null,
+    resolved_wall_ms: isUnresolved(status) ? null : (ticket.resolved_wall_ms ?? nowWallMs),
     closed_wall_ms: status === 'closed' ? nowWallMs : null,
     ...(status === 'closed' ? {} : { rating: null }),
   };
@@ -75,7 +77,7 @@ function codedChanges(context: ServiceContext, ticket: TicketRow, change: Ticket
   const { type = ticket.type, department = ticket.department, status = ticket.status } = change;
   const isTransfer = department !== ticket.department;
   if (type !== ticket.type) checkNewType(type);
-  if (change.assignee !== undefined) checkAssignee(context, change.assignee, { type, department });
+  if (change.assignee !== undefined) checkAssignee(context, change.assignee, { ...ticket, type, department });
   if (status === 'open' && ticket.status !== 'open')
     throw badField('status', 'the ticket has had its response', ticketHints.reopen.en);
   if (change.rating !== undefined && status !== 'closed')
@@ -93,10 +95,57 @@ function codedChanges(context: ServiceContext, ticket: TicketRow, change: Ticket
   return columns;
 }
 
+/** Returns the owner and the department concerned, where they follow from the change. */
+async function impliedParties(
+  context: ServiceContext,
+  actor: Actor,
+  ticket: TicketRow,
+  columns: Columns,
+): Promise<Columns> {
+  const { type, department, owner, concerned }: TicketRow = { ...ticket, ...columns };
+  const isBack = department === ticket.owner && !('concerned' in columns);
+  if (isBack || ['type', 'department', 'owner', 'concerned'].every((name) => !(name in columns))) return {};
+  const isInferred = ticket.is_inferred === 1 && !('concerned' in columns);
+  const partiesOf = await loadParties(context, actor);
+  const parties = partiesOf({ type, department, owner: owner ?? '', concerned: concerned ?? '', isInferred });
+  return {
+    owner: orNull(parties.owner),
+    concerned: orNull(parties.concerned),
+    is_inferred: Number(parties.isInferred),
+  };
+}
+
+/** A hand-over starts new deadlines, and so does a new priority. Time that has passed is never counted again. */
+async function dueColumns(
+  context: ServiceContext,
+  ticket: TicketRow,
+  { department = ticket.department, priority = ticket.priority }: TicketChange,
+  isHandOver: boolean,
+): Promise<Columns> {
+  if (!isHandOver && (priority === ticket.priority || !isUnresolved(ticket.status))) return {};
+  const nowWallMs = nowOf(context.clock);
+  const due = (await loadSla(context, 'readLatest'))(department, priority, nowWallMs);
+  const choose = (dueWallMs: number, newDueWallMs: number): number =>
+    isHandOver
+      ? newDueWallMs
+      : decideReprioritisedDue([ticket.priority, priority], dueWallMs, newDueWallMs, nowWallMs);
+  return {
+    resolution_due_wall_ms: choose(ticket.resolution_due_wall_ms, due.resolutionDueWallMs),
+    ...(ticket.responded_wall_ms === null && {
+      response_due_wall_ms: choose(ticket.response_due_wall_ms, due.responseDueWallMs),
+    }),
+    ...(isHandOver && { arrived_wall_ms: nowWallMs, escalation: 0 }),
+    // A failback keeps the escalation with the later time.
+    ...(isHandOver && ticket.escalation > 0 && { escalated_wall_ms: nowWallMs }),
+  };
+}
+
 interface Edit {
   /** The revision on which the change is based. */
   readonly revision: number;
   readonly change: TicketChange;
+  /** Why a ticket is resolved or closed before the department has replied. */
+  readonly reason?: string;
 }
 
 /**
@@ -112,7 +161,15 @@ export function changeTicket(
   const allowed = listActions(actor, ticket);
   const isAllowed = actionsOfChange(edit.change).every((action) => allowed.includes(action));
   if (!isAllowed && decideAccess(actor, ticket) !== 'manage') throw ticketErrors.TICKET_ACTION_REFUSED();
-  return saveChange(context, actor, ticket, { ...edit, change: withReadPhone(edit.change) });
+  const { revision, reason = '' } = edit;
+  const change = withReadPhone(edit.change);
+  const { owner, status } = ticket;
+  if (owner === null || !isUnresolved(status) || isUnresolved(change.status ?? status))
+    return saveChange(context, actor, ticket, { revision, change });
+  if (reason.trim() === '') throw badField('reason', 'the department has not replied', ticketHints.reason.en);
+  // The owner takes the ticket back, so that the department gets no credit for it.
+  const recall = { revision, change: { ...change, department: owner } };
+  return saveChange(context, actor, ticket, recall, { step: 'recall', text: reason });
 }
 
 function changeOfStep(
@@ -148,10 +205,10 @@ export async function takeStep(
 
 async function saveChange(
   context: ServiceContext,
-  { accountId: actor }: Actor,
+  actor: Actor,
   ticket: TicketRow,
   { revision, change }: Edit,
-  step?: TicketStep,
+  step?: { readonly step: NewEvent['kind']; readonly text: string },
 ): Promise<readonly string[]> {
   const { store, dataKey, nextId, clock } = context;
   const nowWallMs = nowOf(clock);
@@ -166,9 +223,9 @@ async function saveChange(
     const filled = (edited.length > 0 || 'type' in columns) && { fields };
     await checkEntered(context, { type: ticket.type, ...values, ...filled }, oldFields);
   }
-  const detail = Object.fromEntries(
-    Object.entries(columns).map(([name, value]) => [name, String(value ?? '')]),
-  );
+  Object.assign(columns, await impliedParties(context, actor, ticket, columns));
+  const coded = CODED_FIELDS.filter((name) => name in columns && columns[name] !== ticket[name]);
+  const detail = Object.fromEntries(coded.map((name) => [name, String(columns[name] ?? '')]));
   const replaced = edited.flatMap((id) => valueIn(oldFields, id) || []);
   if (edited.length > 0) {
     columns['fields'] = encryptFields(dataKey, fields);
@@ -187,26 +244,28 @@ async function saveChange(
   const names = Object.keys(detail);
   if (names.length === 0 && step === undefined) return [];
   if (revision !== ticket.revision) throw ticketErrors.TICKET_CHANGED();
-  const { status = ticket.status, department = ticket.department, priority = ticket.priority } = change;
+  const { status = ticket.status } = change;
+  // A resolved ticket counts for the department that has it.
+  if ('department' in detail && !isUnresolved(status) && step?.step !== 'recall')
+    throw badField('department', 'the ticket is resolved', ticketHints.reopenToMove.en);
   if (status !== ticket.status) Object.assign(columns, statusColumns(ticket, status, nowWallMs));
-  if ('department' in detail || step?.step === 'dispatch') columns['arrived_wall_ms'] = nowWallMs;
-  if (ticket.resolved_wall_ms === null && ('priority' in detail || 'department' in detail)) {
-    const findDueTimes = await loadSla(context, 'readLatest');
-    const due = findDueTimes(department, priority, ticket.created_wall_ms);
-    if (ticket.responded_wall_ms === null) columns['response_due_wall_ms'] = due.responseDueWallMs;
-    columns['resolution_due_wall_ms'] = due.resolutionDueWallMs;
-  }
+  // A department that has answered a complaint remains the one concerned.
+  if (step?.step === 'reply') columns['is_inferred'] = 0;
+  const isHandOver = isUnresolved(ticket.status)
+    ? 'department' in detail || step?.step === 'dispatch'
+    : isUnresolved(status);
+  Object.assign(columns, await dueColumns(context, ticket, change, isHandOver));
   const { ticket_id: ticketId } = ticket;
   const eventId = nextId();
   const text = step?.text ?? (replaced.length === 0 ? undefined : replaced.join('\n'));
+  const event = { eventId, actor: actor.accountId, kind: step?.step ?? 'changed', detail, text };
   const sets = Object.keys(columns).map((name) => `${name} = ?`);
   const update = `UPDATE tickets SET ${sets.join(', ')}, changed_wall_ms = MAX(?, changed_wall_ms + 1),
     revision = revision + 1 WHERE ticket_id = ? AND revision = ?`;
   await store.write([
-    planEvent(context, ticketId, { eventId, actor, kind: step?.step ?? 'changed', detail, text }, [
-      'revision = ?',
-      revision,
-    ]),
+    // A hand-over must not erase a missed deadline that the background job has not seen yet.
+    ...(isHandOver ? SLA_STAGES.flatMap((stage) => planEscalation(stage, nowWallMs, ticketId)) : []),
+    planEvent(context, ticketId, event, ['revision = ?', revision]),
     [update, ...Object.values(columns), nowWallMs, ticketId, revision],
   ]);
   const written = 'SELECT 1 AS found FROM ticket_events WHERE ticket_id = ? AND event_id = ?';

@@ -23,13 +23,13 @@ export const ticketErrors = defineErrors({
     },
   },
   TICKET_ACTION_REFUSED: {
-    message: "the account's roles or the ticket's status do not allow this step",
+    message: "the account's roles and departments, or the ticket's status, do not allow this step",
     action: 'Read the ticket again. If it needs another change, ask the service centre in a comment.',
     retryable: false,
     status: 409,
     page: {
-      en: 'You cannot do this with the ticket as it is now. If it needs a change, ask the service centre in a comment.',
-      zh: '您的角色或工单的当前状态不允许此操作。如需修改，请添加备注告知客服中心。',
+      en: 'You cannot do this with the ticket as it is now. A department only answers a ticket that is about it or was sent to it. If it needs a change, ask the service centre in a comment.',
+      zh: '您的角色或工单的当前状态不允许此操作。涉及或派给本科室的工单，只能答复或退回。如需修改，请添加备注告知客服中心。',
     },
   },
   TICKET_NO_NUMBER: {

@@ -6,6 +6,7 @@ import { MINUTE_MS } from '#cluster/base/durations.js';
 import { IDLE, type Job } from '#cluster/jobs/job.js';
 import { decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { planEscalation, SLA_STAGES } from './escalation.js';
 import { planOpenTicket } from './open-ticket.js';
 import { loadSla } from './sla.js';
 import { voicemailTicketId } from '#cluster/schema/tickets.js';
@@ -17,12 +18,6 @@ const BATCH = 100;
 const VOICEMAIL_LATE_MS = 7 * 24 * 60 * MINUTE_MS;
 /** A message whose call is still open after this time gets its ticket anyway. */
 const VOICEMAIL_OPEN_MS = 10 * MINUTE_MS;
-
-/** The conditions match partial indexes. `escalation` is the highest level that has fired. */
-const STAGES = [
-  { name: 'response', level: 1, isPending: "status = 'open' AND escalation < 1" },
-  { name: 'resolution', level: 2, isPending: 'resolved_wall_ms IS NULL AND escalation < 2' },
-] as const;
 
 const NEW_MESSAGES = `SELECT message.call_id, MIN(message.wall_ms) AS wall_ms /* number */, calls.caller,
     json_extract(message.detail, '$.department') AS department /* string */,
@@ -58,28 +53,15 @@ export class TicketsFeature implements Feature {
     const { store, clock } = this.#context;
     const nowWallMs = Math.floor(clock.wallMs());
     let nextWallMs = IDLE;
-    for (const stage of STAGES) {
+    for (const stage of SLA_STAGES) {
       const [row] = await store.readReplica([
         `SELECT MIN(${stage.name}_due_wall_ms) AS due /* number | null */ FROM tickets WHERE ${stage.isPending}`,
       ]);
       const dueWallMs = row?.due ?? IDLE;
-      if (dueWallMs <= nowWallMs) await this.#escalate(stage, nowWallMs);
+      if (dueWallMs <= nowWallMs) await store.write(planEscalation(stage, nowWallMs));
       nextWallMs = Math.min(nextWallMs, dueWallMs);
     }
     return nextWallMs;
-  }
-
-  async #escalate({ name, level, isPending }: (typeof STAGES)[number], nowWallMs: number): Promise<void> {
-    const { store } = this.#context;
-    const due = `SELECT ticket_id FROM tickets WHERE ${isPending} AND ${name}_due_wall_ms <= ?1
-      ORDER BY ${name}_due_wall_ms LIMIT ${String(BATCH)}`;
-    const note = `INSERT INTO ticket_events (ticket_id, event_id, wall_ms, actor, kind, detail)
-      SELECT ticket_id, ?2, ?1, '', 'escalated', ?3 FROM (${due}) WHERE true ON CONFLICT DO NOTHING`;
-    const mark = `UPDATE tickets SET escalation = ?2, escalated_wall_ms = ?1 WHERE ticket_id IN (${due})`;
-    await store.write([
-      [note, nowWallMs, `sla-${name}`, JSON.stringify({ stage: name })],
-      [mark, nowWallMs, level],
-    ]);
   }
 
   async #openVoicemailTickets(): Promise<void> {

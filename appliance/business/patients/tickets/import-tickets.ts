@@ -3,6 +3,7 @@ import { nowOf } from '#cluster/base/clock.js';
 import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { normalisePhone } from '../../base/model/directory-lookups.js';
+import { loadParties } from './forms.js';
 import { planOpenTicket } from './open-ticket.js';
 import { withReadPhone } from './read-phone.js';
 import type { TicketRequest } from './schemas.js';
@@ -20,12 +21,13 @@ const BATCH = 100;
 /** @param onSaved Called for each batch. After a failure, importing the file again adds the rest. */
 export async function openImported(
   context: ServiceContext,
-  { accountId }: Actor,
+  actor: Actor,
   tickets: readonly ImportedTicket[],
   onSaved: (count: number) => void,
 ): Promise<void> {
   const { store, dataKey, directory, clock } = context;
   const findDueTimes = await loadSla(context, 'readLatest');
+  const partiesOf = await loadParties(context, actor);
   const savedWallMs = nowOf(clock);
   for (let at = 0; at < tickets.length; at += BATCH) {
     const batch = tickets
@@ -37,9 +39,10 @@ export async function openImported(
           description: '',
           priority: 'normal',
           ...ticket,
+          ...partiesOf(ticket),
           channel: 'import',
           phone: normalisePhone(directory(), phone),
-          createdBy: accountId,
+          createdBy: actor.accountId,
           createdWallMs: receivedWallMs,
           savedWallMs,
         }),

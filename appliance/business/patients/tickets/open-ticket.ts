@@ -16,11 +16,13 @@ export interface NewTicket {
   /** An account ID. */
   readonly assignee?: string | undefined;
   readonly owner?: string | undefined;
-  /** The account name of an agent whom the patient has rated. The ticket is hidden from that account. */
+  /** The name of an account that the ticket is about, such as a rated agent's. The ticket is hidden from that account. */
   readonly rated?: string | undefined;
   readonly source?: string | undefined;
   readonly cause?: string | undefined;
   readonly concerned?: string | undefined;
+  /** No user has entered `concerned`. */
+  readonly isInferred?: boolean;
   readonly fields?: FieldValues | undefined;
   readonly channel: TicketChannel;
   /** The ID of the call or other contact. */
@@ -61,18 +63,21 @@ export function planOpenTicket(
 ): Statement {
   const createdWallMs = Math.floor(ticket.createdWallMs);
   const { savedWallMs = createdWallMs } = ticket;
-  const due = findDueTimes(ticket.department, ticket.priority, createdWallMs);
+  const owner = ticket.owner === ticket.department ? null : orNull(ticket.owner);
+  // A department is not charged with the time before the ticket was sent to it.
+  const due = findDueTimes(ticket.department, ticket.priority, owner === null ? createdWallMs : savedWallMs);
   const row = {
     ticket_id: ticket.ticketId,
     type: ticket.type,
     priority: ticket.priority,
     department: ticket.department,
     assignee: orNull(ticket.assignee),
-    owner: ticket.owner === ticket.department ? null : orNull(ticket.owner),
+    owner,
     rated: orNull(ticket.rated),
     source: orNull(ticket.source),
     cause: orNull(ticket.cause),
     concerned: orNull(ticket.concerned),
+    is_inferred: Number(ticket.isInferred === true),
     fields: encryptFields(dataKey, ticket.fields),
     channel: ticket.channel,
     contact_id: ticket.contactId ?? null,

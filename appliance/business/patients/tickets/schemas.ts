@@ -128,7 +128,7 @@ const TicketEvent = Type.Object({
   actorName: Type.String({ description: 'Empty for the system.' }),
   kind: Type.String({
     description:
-      'created, changed, comment, dispatch, reply, return, called, escalated, attached or detached',
+      'created, changed, comment, dispatch, reply, return, recall, called, escalated, attached or detached',
   }),
   detail: Type.Array(Type.Object({ name: Type.String(), value: Type.String() })),
   text: Type.String({
@@ -221,7 +221,10 @@ export const TicketTotal = Type.Object({
   value: Type.String({ description: 'An ID or a month. Empty for the tickets that have none.' }),
   count: Type.Integer(),
   resolved: Type.Integer({ description: 'Resolved or closed.' }),
-  late: Type.Integer({ description: 'Resolved after the deadline, or unresolved and overdue.' }),
+  late: Type.Integer({
+    description:
+      'Has missed a resolution deadline. By department, it counts for the department that had it then.',
+  }),
   rating: nullable(Type.Number({ description: 'The mean of the ratings.' })),
 });
 export type TicketTotal = Static<typeof TicketTotal>;

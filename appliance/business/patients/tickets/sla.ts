@@ -22,7 +22,7 @@ export interface DueTimes {
   readonly resolutionDueWallMs: number;
 }
 
-export type FindDueTimes = (department: string, priority: TicketPriority, createdWallMs: number) => DueTimes;
+export type FindDueTimes = (department: string, priority: TicketPriority, fromWallMs: number) => DueTimes;
 
 /** Leaves out the longest lists, which have no bearing on the hours. */
 const HOSPITAL = `SELECT json_remove(COALESCE(json_extract(json, '$.config'), json), '$.callers', '$.keywords')
@@ -66,10 +66,10 @@ export async function loadSla(
     numbers: [],
     ...(JSON.parse(routing?.hospital ?? '{}') as Partial<Hospital>),
   };
-  return (department, priority, createdWallMs) => {
+  return (department, priority, fromWallMs) => {
     const target = targets.find((one) => one.priority === priority) ?? DEFAULT_SLA_TARGETS[priority];
     const hours = priority === 'urgent' ? undefined : departmentHours(hospital, department);
-    const after = (minutes: number): number => addBusinessMinutes(hours, createdWallMs, minutes, timeZone);
+    const after = (minutes: number): number => addBusinessMinutes(hours, fromWallMs, minutes, timeZone);
     return {
       responseDueWallMs: after(target.responseMinutes),
       resolutionDueWallMs: after(target.resolutionMinutes),

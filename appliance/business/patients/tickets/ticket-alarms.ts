@@ -17,7 +17,7 @@ const COMPLAINTS = `SELECT MIN(created_wall_ms) AS wall_ms /* number */ FROM tic
 /** A ticket that was sent to another department also escalates to its owner. */
 const ESCALATED = `SELECT party.value AS department /* string */, json_group_array(number) AS numbers /* string */, MIN(escalated_wall_ms) AS wall_ms /* number */
   FROM tickets, json_each(json_array(department, owner)) party WHERE escalated_wall_ms > ? AND party.value IS NOT NULL
-  AND (status = 'open' OR (status = 'inProgress' AND escalation = 2)) GROUP BY party.value`;
+  AND ((status = 'open' AND escalation > 0) OR (status = 'inProgress' AND escalation = 2)) GROUP BY party.value`;
 /** With MAX, SQLite takes the other columns from the same row. */
 const ARRIVALS = `SELECT department, number, resolved_wall_ms, MAX(arrived_wall_ms) AS wall_ms /* number */
   FROM tickets INDEXED BY tickets_arrived WHERE arrived_wall_ms > ? AND type NOT IN ${LISTED} GROUP BY department` as const;

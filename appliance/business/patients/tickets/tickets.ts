@@ -7,7 +7,7 @@ import { normalisePhone } from '../../base/model/directory-lookups.js';
 import { findCallPatient, findName, type AgentCall } from '../access/index.js';
 import { readAttachments } from './attachments.js';
 import { checkAssignee } from './change-ticket.js';
-import { checkEntered, checkNewType } from './forms.js';
+import { checkEntered, checkNewType, loadParties } from './forms.js';
 import { isTicketStaff } from './model/ticket-access.js';
 import { planOpenTicket } from './open-ticket.js';
 import { TicketRequest, TicketView } from './schemas.js';
@@ -40,10 +40,12 @@ export async function openTicket(
   checkAssignee(context, assignee, { type, department });
   const patient = call && (await findCallPatient(context, call));
   const findDueTimes = await loadSla(context, 'readLatest');
+  const partiesOf = await loadParties(context, actor);
   // The content is part of the ID, so that text which was edited before a retry is not dropped as a duplicate.
   const ticketId = idOf(actor, JSON.stringify(request));
   const open = planOpenTicket(dataKey, findDueTimes, {
     ...request,
+    ...partiesOf(request),
     ticketId,
     priority: request.priority ?? 'normal',
     channel: call === undefined ? 'manual' : (call.conversation?.channel ?? 'call'),

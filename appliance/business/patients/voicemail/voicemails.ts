@@ -14,8 +14,8 @@ import { ofCall } from '#cluster/store/archive/history.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import { scopeParameterOf, type Actor } from '../../base/model/actor.js';
-import { callerScopeOf, isInScope } from '../../base/model/roles.js';
 import { changeTicket } from '../tickets/change-ticket.js';
+import { listActions } from '../tickets/model/ticket-access.js';
 import { findTicket } from '../tickets/ticket-store.js';
 
 export interface Voicemail {
@@ -123,17 +123,15 @@ export async function markHandled(
   return message;
 }
 
-/** Finishes the ticket of a message, unless it has been transferred out of the actor's departments. */
+/** Finishes the ticket of a message, unless another department has it, or has sent it and waits for a reply. */
 export async function resolveVoicemailTicket(
   context: ServiceContext,
   actor: Actor,
   callId: string,
 ): Promise<void> {
   const ticket = await findTicket(context, voicemailTicketId(callId));
-  if (ticket?.resolved_wall_ms !== null || !isInScope(callerScopeOf(actor), ticket.department)) return;
-  // Only a ticket that was sent to another department still waits for a follow-up call.
-  const status = ticket.owner === null ? 'closed' : 'resolved';
-  await changeTicket(context, actor, ticket, { revision: ticket.revision, change: { status } });
+  if (ticket?.owner !== null || !listActions(actor, ticket).includes('resolve')) return;
+  await changeTicket(context, actor, ticket, { revision: ticket.revision, change: { status: 'closed' } });
 }
 
 /** Lists the messages whose ticket is not resolved. */

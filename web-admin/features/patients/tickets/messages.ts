@@ -69,8 +69,8 @@ export const messages = {
   'tickets.removeFile': { en: 'Remove {name}?', zh: '删除 {name}？' },
   'tickets.sla': { en: 'SLA targets', zh: '时限设置' },
   'tickets.slaHelp': {
-    en: "Time counts from the creation of a ticket, during its department's business hours; urgent tickets count around the clock. Changes apply to new tickets.",
-    zh: '时限从创建工单时起算，只计科室的工作时间；紧急工单全天计时。修改只对新工单生效。',
+    en: "Time counts from the creation of a ticket and again from each hand-over, during its department's business hours; urgent tickets count around the clock. Changes apply to new tickets and later hand-overs.",
+    zh: '时限从创建工单时起算，每次转交后重新起算，只计科室的工作时间；紧急工单全天计时。修改只对新工单和此后的转交生效。',
   },
   'tickets.responseMinutes': { en: '{priority}: response (minutes)', zh: '{priority}：受理（分钟）' },
   'tickets.resolutionMinutes': { en: '{priority}: resolution (minutes)', zh: '{priority}：办结（分钟）' },
@@ -186,6 +186,7 @@ export const messages = {
   'tickets.dispatchText': { en: 'What the department should do', zh: '办理要求' },
   'tickets.replyText': { en: 'What was found and done', zh: '调查和处理结果' },
   'tickets.returnText': { en: 'Why the ticket is returned', zh: '退回原因' },
+  'tickets.recallText': { en: 'Why it is closed without a reply', zh: '未答复即关闭的原因' },
   'tickets.dispatchHelp': {
     en: '{department} keeps seeing the ticket, and calls the patient back after the reply.',
     zh: '派单后{department}仍可查看该工单，并在科室答复后回访。',
@@ -256,6 +257,7 @@ export const messages = {
   'ticketChannel.import': { en: 'Imported', zh: '表格导入' },
   'ticketEvent.dispatch': { en: 'Sent to a department', zh: '派给科室' },
   'ticketEvent.reply': { en: "Department's reply", zh: '科室答复' },
+  'ticketEvent.recall': { en: 'Taken back without a reply', zh: '未经答复收回' },
   'ticketEvent.return': { en: 'Returned', zh: '退回' },
   'alarm.ticketsArrived': {
     en: '{department} has new tickets; the latest is #{number}',

@@ -149,10 +149,11 @@ export const routes = {
     },
   }),
   'PATCH /api/tickets/:ticketId': route({
-    summary: 'Change the given fields, unless the ticket has changed since this revision',
+    summary:
+      "Change the given fields, unless the ticket has changed since this revision; closing it before a department's reply needs a reason",
     access: TICKET_WORKERS,
     params: ticketParams,
-    body: Type.Object({ revision, change: TicketChange }, strict),
+    body: Type.Object({ revision, change: TicketChange, reason: Type.Optional(comment) }, strict),
     async handle({ parts, context, account, params, body, audit }) {
       const ticket = await getTicket(context, account, params.ticketId, 'handle');
       const changed = await changeTicket(context, account, ticket, body);

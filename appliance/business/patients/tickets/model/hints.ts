@@ -52,6 +52,14 @@ export const ticketHints = defineHints('ticket', {
     en: 'Choose a department other than the one that calls the patient back.',
     zh: '请选择回访科室以外的科室。',
   },
+  reason: {
+    en: 'The department has not replied yet. Open the ticket, and say why it is closed without a reply.',
+    zh: '科室尚未答复。请打开该工单，并填写未答复即关闭的原因。',
+  },
+  reopenToMove: {
+    en: 'Reopen the ticket before you give it to another department.',
+    zh: '请先重新打开工单，再转给其他科室。',
+  },
   hiddenType: {
     en: 'Change the type first: handlers do not see voicemail or risk cases.',
     zh: '科室经办人看不到语音留言和风险核查工单，请先修改工单类型。',

@@ -1,8 +1,8 @@
-/** What an account may do with a ticket (docs/adr/0176). Pure. */
+/** What an account may do with a ticket (docs/adr/0176 and 0187). Pure. */
 import type { TicketStatus } from '#cluster/schema/tickets.js';
 import { AGENT_ROLES, callerScopeOf, isInScope, type CallerScope } from '../../../base/model/roles.js';
 import type { TicketChange } from '../schemas.js';
-import { TICKET_READERS } from './ticket-rules.js';
+import { isUnresolved, TICKET_READERS } from './ticket-rules.js';
 
 interface Account {
   readonly name?: string;
@@ -15,11 +15,13 @@ interface Placed {
   readonly department: string;
   /** The department that has sent the ticket out and calls the patient back. Null or empty if there is none. */
   readonly owner: string | null;
-  /** The account name of an agent whom the patient has rated. */
+  /** The department that a complaint is about. */
+  readonly concerned?: string | null;
+  /** The name of the account that the ticket is about. */
   readonly rated?: string | null;
 }
 
-/** `handle` is a handler's part of the loop, and `manage` is everything. */
+/** `handle` is the answering department's part of the loop, and `manage` is everything. */
 export type TicketAccess = 'none' | 'read' | 'handle' | 'manage';
 
 /** A handler cannot play a message, and a risk case may be about the handler's own department. */
@@ -30,7 +32,7 @@ export interface TicketScope {
   readonly staff: CallerScope;
   /** Covers the tickets that these departments have, except for the hidden types. */
   readonly handled: readonly string[];
-  /** The tickets that rate the account with this name are left out. */
+  /** The tickets about the account with this name are left out. */
   readonly name: string;
 }
 
@@ -48,11 +50,26 @@ export function ticketScopeOf(account: Account): TicketScope {
   };
 }
 
-export function decideAccess(account: Account, { type, department, owner, rated }: Placed): TicketAccess {
+/**
+ * A party to a ticket cannot settle it, whatever the account's roles. The parties are the members of the department
+ * concerned, and the members of a department that has been asked to answer, unless they also belong to the owner.
+ */
+function isParty({ departments }: Account, { department, owner, concerned }: Placed): boolean {
+  const isMember = (id: string | null | undefined): boolean => departments.includes(id ?? '');
+  return isMember(concerned) || (isSent({ owner }) && isMember(department) && !isMember(owner));
+}
+
+export const isSent = ({ owner }: Pick<Placed, 'owner'>): boolean => (owner ?? '') !== '';
+
+export function decideAccess(account: Account, ticket: Placed): TicketAccess {
+  const { type, department, owner, rated } = ticket;
   const { staff, handled, name } = ticketScopeOf(account);
   if (rated === name) return 'none';
   const isSeen = isInScope(staff, department) || isInScope(staff, owner);
-  if (isSeen && hasAny(account, AGENT_ROLES)) return 'manage';
+  if (isSeen && hasAny(account, AGENT_ROLES)) {
+    if (!isParty(account, ticket)) return 'manage';
+    if (account.departments.includes(department)) return 'handle';
+  }
   if (handled.includes(department) && !HIDDEN_FROM_HANDLERS.includes(type)) return 'handle';
   return isSeen ? 'read' : 'none';
 }
@@ -60,8 +77,8 @@ export function decideAccess(account: Account, { type, department, owner, rated 
 export type TicketAction = 'take' | 'dispatch' | 'reply' | 'return' | 'resolve' | 'close' | 'reopen' | 'edit';
 
 /**
- * Lists what the account can do next. A handler must reply in order to resolve, and never closes a ticket that another
- * department has sent: that department asks the patient whether the matter is settled.
+ * Lists what the account can do next. The answering department must reply in order to resolve. It never closes a complaint,
+ * or a ticket that another department has sent: the owner asks the patient whether the matter is settled.
  */
 export function listActions(
   account: Account,
@@ -71,15 +88,15 @@ export function listActions(
   if (access === 'none' || access === 'read') return [];
   const { status } = ticket;
   const isManager = access === 'manage';
-  const isActive = status === 'open' || status === 'inProgress';
-  const isSent = (ticket.owner ?? '') !== '';
+  const isActive = isUnresolved(status);
+  const isOwnWork = !isSent(ticket) && ticket.type !== 'complaint' && !isParty(account, ticket);
   const allowed: Record<TicketAction, boolean> = {
     take: isActive,
     dispatch: isManager && status !== 'closed',
-    reply: isActive && (isSent || !isManager),
-    return: isActive && isSent,
+    reply: isActive && (isSent(ticket) || !isManager),
+    return: isActive && isSent(ticket),
     resolve: isActive && isManager,
-    close: isManager ? status !== 'closed' : status === 'resolved' && !isSent,
+    close: isManager ? status !== 'closed' : status === 'resolved' && isOwnWork,
     reopen: isManager && !isActive,
     edit: isManager,
   };

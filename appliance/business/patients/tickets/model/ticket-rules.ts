@@ -1,5 +1,6 @@
 /** Who may work with tickets, and when a ticket is due. Pure. */
 import type { Role } from '#cluster/schema/roles.js';
+import type { TicketStatus } from '#cluster/schema/tickets.js';
 import { AGENT_ROLES } from '../../../base/model/roles.js';
 import type { TicketSummary } from '../schemas.js';
 
@@ -16,6 +17,8 @@ export const SLA_EDITORS = ['dutyManager'] as const satisfies readonly Role[];
 
 export const TEXT_LENGTH_MAX = 4000;
 export const SUBJECT_LENGTH_MAX = 200;
+
+export const isUnresolved = (status: TicketStatus): boolean => status === 'open' || status === 'inProgress';
 
 /** Returns the next SLA deadline; undefined once the ticket is resolved. */
 export function findDueWallMs(ticket: TicketSummary): number | undefined {

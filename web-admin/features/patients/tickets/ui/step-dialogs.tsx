@@ -1,7 +1,7 @@
 /** The dialogs with which a ticket goes to a department and comes back. */
 import { Form } from 'antd';
 import type { ReactNode } from 'react';
-import { isTicketStaff } from '#appliance/business/patients/tickets/model/ticket-access.ts';
+import { decideAccess } from '#appliance/business/patients/tickets/model/ticket-access.ts';
 import { TEXT_LENGTH_MAX } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
 import type { TicketStep, TicketView } from '#appliance/business/patients/tickets/schemas.ts';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -63,7 +63,7 @@ export function StepDialog(
       onSaved={() => {
         onSaved();
         // Asking for a ticket that the user has just given up would be audited as a refusal.
-        void reload(step === 'return' && !isTicketStaff(account) ? 'search' : undefined);
+        void reload(step === 'return' && decideAccess(account, ticket) !== 'manage' ? 'search' : undefined);
       }}
     >
       {step === 'dispatch' && <Recipient owner={owner} />}

@@ -116,13 +116,13 @@ function Facts({ ticket }: TicketProps): ReactNode {
 /** What the next person has to act on: the instruction, the reply or the reason for a return. */
 function LatestStep({ ticket: { events } }: TicketProps): ReactNode {
   const t = useTexts();
-  const event = events.findLast(({ kind }) => ['dispatch', 'reply', 'return'].includes(kind));
+  const event = events.findLast(({ kind }) => ['dispatch', 'reply', 'return', 'recall'].includes(kind));
   if (event === undefined || event.text === '') return null;
   const title = `${codeText(t, 'ticketEvent', event.kind)} · ${event.actorName}`;
   return <Notice type="info" title={title} description={<div className="ticket-text">{event.text}</div>} />;
 }
 
-/** @param onReturned For a handler, who no longer sees a ticket after returning it. */
+/** @param onReturned For the answering department, which no longer sees a ticket after returning it. */
 function Actions({
   ticket,
   onReturned,
@@ -272,7 +272,7 @@ export function TicketDrawer({
               <Due ticket={ticket} />
             </div>
             {mayEdit ? (
-              <Actions ticket={ticket} onReturned={isTicketStaff(account) ? undefined : close} />
+              <Actions ticket={ticket} onReturned={access === 'manage' ? undefined : close} />
             ) : null}
             {ticket.description === '' ? null : (
               <div className="ticket-text">

@@ -1,8 +1,10 @@
 /** The dialogs that open, edit and close a ticket. */
 import { App, Form, Input, type FormInstance } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
+import { isSent } from '#appliance/business/patients/tickets/model/ticket-access.ts';
 import { nameFields, offeredTypes } from '#appliance/business/patients/tickets/model/ticket-forms.ts';
 import {
+  isUnresolved,
   SUBJECT_LENGTH_MAX,
   TEXT_LENGTH_MAX,
 } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
@@ -264,13 +266,20 @@ export function EditTicket({ ticket, close }: TicketDialogProps): ReactNode {
   );
 }
 
-export function CloseTicket({ ticket: { ticketId, revision }, close }: TicketDialogProps): ReactNode {
+export function CloseTicket({ ticket, close }: TicketDialogProps): ReactNode {
+  const { ticketId, revision, status } = ticket;
   const t = useTexts();
   const reload = useReloadTickets();
-  const send = ({ rating }: { readonly rating: number }): Promise<unknown> =>
+  const send = ({
+    rating,
+    ...reason
+  }: {
+    readonly rating: number;
+    readonly reason?: string;
+  }): Promise<unknown> =>
     callApi('PATCH /api/tickets/:ticketId', {
       params: { ticketId },
-      body: { revision, change: { status: 'closed', ...(rating === 0 ? {} : { rating }) } },
+      body: { ...reason, revision, change: { status: 'closed', ...(rating === 0 ? {} : { rating }) } },
     }).finally(() => void reload());
   const options = [
     ...RATINGS.map((value) => ({ value, label: String(value) })),
@@ -284,6 +293,15 @@ export function CloseTicket({ ticket: { ticketId, revision }, close }: TicketDia
       send={send}
       close={close}
     >
+      {isSent(ticket) && isUnresolved(status) && (
+        <TextAreaField
+          name="reason"
+          label={t('tickets.recallText')}
+          notBlank
+          rows={3}
+          count={{ max: TEXT_LENGTH_MAX }}
+        />
+      )}
       <RadioField
         name="rating"
         label={t('ticketField.rating')}

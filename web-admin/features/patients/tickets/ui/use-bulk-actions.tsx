@@ -1,5 +1,6 @@
 /** What can be done to several tickets at once. */
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
+import { isUnresolved } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
 import type { TicketChange, TicketSummary } from '#appliance/business/patients/tickets/schemas.ts';
 import { TICKET_PRIORITIES } from '#cluster/schema/tickets.ts';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -10,7 +11,7 @@ import { codeOptions } from '#web-admin/ui/options.ts';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { useTicketSettings } from './ticket-parts.tsx';
 
-const isActive = ({ status }: TicketSummary): boolean => status === 'open' || status === 'inProgress';
+const isActive = ({ status }: TicketSummary): boolean => isUnresolved(status);
 /** An urgent ticket may be a patient in danger, so it has to be opened before it is put aside. */
 const isRoutine = (ticket: TicketSummary): boolean => isActive(ticket) && ticket.priority !== 'urgent';
 

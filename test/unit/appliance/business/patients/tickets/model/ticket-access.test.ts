@@ -22,6 +22,9 @@ spec('access to a ticket', (it) => {
     ['handler complianceOfficer', 'own', null, 'complaint', 'handle'],
     ['handler agent', 'own', null, 'voicemail', 'manage'],
     ['agent', 'own', null, 'complaint', 'manage'],
+    ['agent', 'own', 'other', 'repair', 'handle'],
+    ['dutyManager', 'own', 'other', 'complaint', 'handle'],
+    ['dutyManager', 'other', 'third', 'complaint', 'manage'],
     ['agent', 'other', 'own', 'complaint', 'manage'],
     ['agent', 'other', 'third', 'complaint', 'none'],
     ['dutyManager', 'other', null, 'complaint', 'manage'],
@@ -31,6 +34,25 @@ spec('access to a ticket', (it) => {
     it(`is ${expected} for ${roles}: a ${type} of ${department}, owned by ${String(owner)}`, () => {
       assert.is(decideAccess(accountOf(roles), { department, owner, type }), expected);
     });
+
+  for (const [departments, department, owner, concerned, expected] of [
+    ['ward', 'ward', null, 'ward', 'handle'],
+    ['ward', 'office', null, 'ward', 'read'],
+    ['ward', 'finance', 'office', 'ward', 'read'],
+    ['ward office', 'ward', 'office', 'ward', 'handle'],
+    ['ward office', 'ward', 'office', null, 'manage'],
+    ['office', 'ward', 'office', 'ward', 'manage'],
+  ] as const)
+    it(`is ${expected} for a duty manager of ${departments}: about ${String(concerned)}, with ${department}, owned by ${String(owner)}`, () => {
+      const account = { roles: ['dutyManager'], departments: departments.split(' ') };
+      assert.is(decideAccess(account, { type: 'complaint', department, owner, concerned }), expected);
+    });
+
+  it('never lets a handler close a complaint, or a ticket about its own department', () => {
+    const ticket = { type: 'repair', department: 'own', owner: null, status: 'resolved' } as const;
+    for (const change of [{ type: 'complaint' }, { concerned: 'own' }])
+      assert.equal(listActions(accountOf('handler'), { ...ticket, ...change }), []);
+  });
 
   it('is none for the agent whom its survey has rated', () => {
     const ticket = { department: 'own', owner: null, type: 'complaint', rated: 'lina' };
@@ -46,14 +68,16 @@ spec('access to a ticket', (it) => {
     ['handler', 'resolved', '', 'close'],
     ['handler', 'closed', null, ''],
     ['agent', 'open', null, 'take dispatch resolve close edit'],
-    ['agent', 'inProgress', 'other', 'take dispatch reply return resolve close edit'],
-    ['agent', 'resolved', 'other', 'dispatch close reopen edit'],
+    ['agent', 'inProgress', 'other', 'take reply return'],
+    ['agent', 'resolved', 'other', ''],
+    ['agent', 'inProgress', 'own', 'take dispatch reply return resolve close edit'],
+    ['agent', 'resolved', 'own', 'dispatch close reopen edit'],
     ['agent', 'closed', null, 'reopen edit'],
     ['complianceOfficer', 'open', null, ''],
     ['clinician', 'open', null, ''],
   ] as const)
     it(`lets ${roles} do "${expected}" when it is ${status} and owned by "${String(owner)}"`, () => {
-      const ticket = { type: 'complaint', department: 'own', status, owner };
+      const ticket = { type: 'repair', department: owner === 'own' ? 'other' : 'own', status, owner };
       assert.is(listActions(accountOf(roles), ticket).join(' '), expected);
     });
 

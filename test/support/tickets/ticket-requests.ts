@@ -1,0 +1,29 @@
+/** Requests about tickets, as the pages send them. */
+import type { TicketView } from '#appliance/business/patients/tickets/schemas.js';
+import { assert } from '../spec.js';
+import type { User } from './ticket-site.js';
+
+let keys = 0;
+
+/** Opens a complaint for the complaints office, unless the fields say otherwise. Returns its path. */
+export async function open(user: User, fields: object = {}): Promise<string> {
+  const body = { requestKey: String(++keys), type: 'complaint', department: 'complaints', ...fields };
+  const answer = await user<{ ticketId: string }>('POST', 'tickets', body);
+  assert.is(answer.httpStatus, 200, JSON.stringify(answer));
+  return `tickets/${answer.ticketId}`;
+}
+
+/** Returns the field or else the code of the error, or `ok`. */
+export async function attempt(
+  user: User,
+  method: 'PATCH' | 'POST',
+  path: string,
+  body: object,
+  reason?: string,
+): Promise<string> {
+  const { revision = 1 } = await user<Partial<TicketView>>('GET', path);
+  const { error } = await (method === 'PATCH'
+    ? user(method, path, { revision, change: body, ...(reason !== undefined && { reason }) })
+    : user(method, `${path}/steps`, { revision, text: '', ...body }));
+  return error?.fields?.[0]?.path ?? error?.code ?? 'ok';
+}
