@@ -3,10 +3,6 @@ import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'risk.events': { en: 'Events', zh: '风险事件' },
-  'about.selfServiceLimits': {
-    en: 'How many codes and bookings one phone may ask for.',
-    zh: '同一号码可获取验证码和预约的次数上限。',
-  },
   'about.risk': {
     en: 'Detect toll fraud and abuse, and block numbers.',
     zh: '发现盗打和滥用，管理号码黑名单。',
@@ -17,60 +13,6 @@ export const messages = {
     zh: '拨打急救号码的来电永不拦截。被拦截、限制或要求验证的来电者始终可以按 1 转急救。',
   },
   'risk.lists': { en: 'Number lists', zh: '号码名单' },
-  'risk.limits': { en: 'Self-service limits', zh: '自助服务限额' },
-  'riskLimits.codes': { en: 'Unused SMS codes', zh: '未使用的短信验证码' },
-  'riskLimitsHelp.codes': {
-    en: 'These count the numbers for which a code was requested and not entered. Each number that entered its code in the last 24 hours adds one to the limit, so a busy site or a shared Wi-Fi address gets more.',
-    zh: '统计请求了验证码但未输入的号码。过去 24 小时内每有一个号码验证成功，限额即增加 1，因此业务量大的医院和多人共用的 Wi-Fi 地址会自动获得更高限额。',
-  },
-  'riskLimits.bookings': { en: 'Bookings', zh: '自助预约' },
-  'riskLimitsHelp.bookings': {
-    en: 'A phone’s limits count what it has booked by phone or chat, for all family members together. An agent can book beyond every limit.',
-    zh: '手机号的限额统计该号码通过电话和在线咨询为所有家人自助办理的预约。坐席代为预约不受这些限额限制。',
-  },
-  'riskLimits.saved': { en: 'The limits have been saved, and apply at once.', zh: '限额已保存，立即生效。' },
-  'riskLimit.codesPerSource': {
-    en: 'Numbers per address or caller and hour',
-    zh: '每个 IP 地址或主叫每小时的号码数',
-  },
-  'riskLimit.codesPerChannel': { en: 'Numbers per channel and hour', zh: '每个渠道每小时的号码数' },
-  'riskLimit.upcomingPerPatient': { en: 'Upcoming appointments per patient', zh: '每位患者待就诊的预约数' },
-  'riskLimit.upcomingPerPhone': { en: 'Upcoming appointments per phone', zh: '每个手机号待就诊的预约数' },
-  'riskLimit.patientsPerPhone': { en: 'Patients per phone in 30 days', zh: '每个手机号 30 天内的就诊人数' },
-  'riskLimit.cancellationsPerPhone': {
-    en: 'Cancellations and moves per phone in 30 days',
-    zh: '每个手机号 30 天内的取消和改约次数',
-  },
-  'riskLimit.noShowsPerPhone': { en: 'No-shows per phone in 90 days', zh: '每个手机号 90 天内的爽约次数' },
-  'auditDetail.codesPerSource': {
-    en: 'numbers per address or caller and hour: {value}',
-    zh: '每个 IP 地址或主叫每小时的号码数：{value}',
-  },
-  'auditDetail.codesPerChannel': {
-    en: 'numbers per channel and hour: {value}',
-    zh: '每个渠道每小时的号码数：{value}',
-  },
-  'auditDetail.upcomingPerPatient': {
-    en: 'upcoming appointments per patient: {value}',
-    zh: '每位患者待就诊的预约数：{value}',
-  },
-  'auditDetail.upcomingPerPhone': {
-    en: 'upcoming appointments per phone: {value}',
-    zh: '每个手机号待就诊的预约数：{value}',
-  },
-  'auditDetail.patientsPerPhone': {
-    en: 'patients per phone in 30 days: {value}',
-    zh: '每个手机号 30 天内的就诊人数：{value}',
-  },
-  'auditDetail.cancellationsPerPhone': {
-    en: 'cancellations and moves per phone in 30 days: {value}',
-    zh: '每个手机号 30 天内的取消和改约次数：{value}',
-  },
-  'auditDetail.noShowsPerPhone': {
-    en: 'no-shows per phone in 90 days: {value}',
-    zh: '每个手机号 90 天内的爽约次数：{value}',
-  },
-  'audit.selfServiceLimitsChanged': { en: 'Changed the limits of self-service', zh: '修改自助服务限额' },
   'audit.phoneBookingLimited': { en: 'A phone reached a booking limit', zh: '手机号达到自助预约限额' },
   'alarm.business.chatCodeSource': {
     en: 'The address {detail} has requested too many SMS codes in the web chat',

@@ -5,15 +5,7 @@
 import Type from 'typebox';
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { Actor } from '#appliance/business/base/model/actor.js';
-import {
-  editedSettings,
-  flag,
-  frozen,
-  nullable,
-  SavedVersion,
-  strict,
-  text,
-} from '#appliance/business/base/schemas.js';
+import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import {
   addEntry,
   checkFeed,
@@ -49,8 +41,6 @@ import {
   RiskEvent,
   RiskOverview,
 } from '#appliance/business/governance/risk/schemas.js';
-import { readSelfServiceLimits, saveSelfServiceLimits } from '#appliance/business/patients/access/index.js';
-import { SelfServiceLimits } from '#appliance/business/patients/access/schemas.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
@@ -63,7 +53,6 @@ import { assertSecondPerson, findRefusal } from '#web-admin/auth/approvals.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { importEndpoint, ImportRequest, runImport } from '#web-admin/http/run-import.js';
-import { withWeakeningApproval } from '#web-admin/http/approve-weakening.js';
 import type { Parts } from './feature.js';
 import { hints, messages } from './messages.js';
 import { RISK_MANAGERS, RISK_SOURCE_MANAGERS, RISK_VIEWERS } from './model/roles.js';
@@ -151,29 +140,6 @@ export const routes = {
       const { accountId } = account;
       const isAllowed = await liftEvent(context, accountId, eventId, body.isAllowed);
       audit('riskEventLifted', eventId, isAllowed ? { riskList: 'allow' } : {});
-    },
-  }),
-  'GET /api/risk/limits': route({
-    summary: 'Read the budgets of SMS codes and the limits of self-service bookings',
-    access: RISK_VIEWERS,
-    response: editedSettings(SelfServiceLimits),
-    handle: ({ context }) => readSelfServiceLimits(context),
-  }),
-  'POST /api/risk/limits': route({
-    summary:
-      'Set the budgets of SMS codes and the limits of self-service bookings; a larger budget needs approval; audited',
-    access: RISK_MANAGERS,
-    body: editedSettings(SelfServiceLimits),
-    response: SavedVersion,
-    async handle({ parts, context, account, body: { version, ...settings }, audit }) {
-      const saved = await withWeakeningApproval(parts, account, (approved) =>
-        saveSelfServiceLimits(context, { settings, version, by: account.name, approved }),
-      );
-      const detail = Object.fromEntries(
-        Object.entries(settings).map(([name, value]) => [name, String(value)]),
-      );
-      audit('selfServiceLimitsChanged', '', detail);
-      return { version: saved };
     },
   }),
   'POST /api/risk/numbers/search': route({

@@ -3,14 +3,18 @@ import { editedSettings, SavedVersion } from '#appliance/business/base/schemas.j
 import {
   previewReportRelease,
   readReportRelease,
+  readSelfServiceLimits,
   saveClinicMap,
   saveReportRelease,
+  saveSelfServiceLimits,
   viewClinicMap,
 } from '#appliance/business/patients/access/index.js';
 import { REPORT_KINDS } from '#appliance/business/patients/access/model/report-release.js';
 import {
   CLINIC_MAP_READERS,
   CLINIC_MAPPERS,
+  LIMIT_EDITORS,
+  LIMIT_READERS,
   REPORT_RELEASE_READERS,
   REPORT_RELEASERS,
 } from '#appliance/business/patients/access/model/roles.js';
@@ -19,6 +23,7 @@ import {
   EditedClinicMap,
   ReleasePreview,
   ReportRelease,
+  SelfServiceLimits,
   type ClinicMap,
 } from '#appliance/business/patients/access/schemas.js';
 import { withWeakeningApproval } from '#web-admin/http/approve-weakening.js';
@@ -79,6 +84,29 @@ export const routes = {
       audit('reportReleaseChanged', rules.publicUrl);
       for (const kind of REPORT_KINDS)
         if (rules.kinds[kind].isReleased) audit('reportKindReleased', '', { releasedKind: kind });
+      return { version: saved };
+    },
+  }),
+  'GET /api/risk/limits': route({
+    summary: 'Read the budgets of SMS codes and the limits of self-service bookings',
+    access: LIMIT_READERS,
+    response: editedSettings(SelfServiceLimits),
+    handle: ({ context }) => readSelfServiceLimits(context),
+  }),
+  'POST /api/risk/limits': route({
+    summary:
+      'Set the budgets of SMS codes and the limits of self-service bookings; a larger budget needs approval; audited',
+    access: LIMIT_EDITORS,
+    body: editedSettings(SelfServiceLimits),
+    response: SavedVersion,
+    async handle({ parts, context, account, body: { version, ...settings }, audit }) {
+      const saved = await withWeakeningApproval(parts, account, (approved) =>
+        saveSelfServiceLimits(context, { settings, version, by: account.name, approved }),
+      );
+      const detail = Object.fromEntries(
+        Object.entries(settings).map(([name, value]) => [name, String(value)]),
+      );
+      audit('selfServiceLimitsChanged', '', detail);
       return { version: saved };
     },
   }),

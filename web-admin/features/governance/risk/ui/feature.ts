@@ -19,16 +19,5 @@ export const risk: UiFeature = {
         { title: 'risk.packs', path: 'risk/packs' },
       ],
     },
-    {
-      route: 'self-service-limits',
-      entry: 'settings',
-      group: 'assistant',
-      isSmall: true,
-      position: 35,
-      title: 'risk.limits',
-      about: 'about.selfServiceLimits',
-      component: lazyPage(() => import('./self-service-limits.tsx')),
-      roles: RISK_VIEWERS,
-    },
   ],
 };
