@@ -70,6 +70,18 @@ export async function bookAtCampus(site: Site): Promise<void> {
     intervalMs: 200,
   });
   assert.match(`${sms.to} ${sms.text}`, new RegExp(`${CALLER.phones[0]!} .*预约成功（东院区）`));
+
+  await page
+    .locator('.desk-appointments li', { hasText: '沈悦' })
+    .getByRole('button', { name: /改\s?约/ })
+    .click();
+  await page.locator('.desk-week tr', { hasText: '王建国' }).waitFor({ state: 'detached' });
+  await see(agent, '.desk-chosen', /沈悦/);
+  await see(agent, '.desk-finder .ant-segmented-item-selected', '东院区');
+  await page.locator('.desk-finder .ant-segmented-item').first().click();
+  await agent.click('全部医生');
+  await page.locator('.desk-week tr', { hasText: '本部' }).locator('td button').first().click();
+  await see(agent, '.desk-confirmation .ant-alert-warning', '原预约在东院区');
   await site.hangUp();
 }
 

@@ -77,6 +77,10 @@ export const messages = {
     en: 'Read the name, the time and the campus back to the caller.',
     zh: '请向来电人复述姓名、时间和院区。',
   },
+  'desk.otherCampus': {
+    en: 'The old appointment is at {campus}, and this one is not. Tell the caller.',
+    zh: '原预约在{campus}，改约后院区有变，请告知来电人。',
+  },
   'desk.campusChecked': {
     en: 'The HIS does not state the campus. I have checked it and told the caller.',
     zh: 'HIS 未注明院区。我已核实院区并告知来电人。',

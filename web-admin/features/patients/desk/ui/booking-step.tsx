@@ -123,6 +123,7 @@ function Confirmation({ callId, patient, change, close }: ConfirmationProps): Re
   const [requestKey] = useState(() => crypto.randomUUID());
   const { kind, visit, moved } = change;
   const needsCheck = kind !== 'cancel' && visit.whereabouts?.kind === 'unstated';
+  const formerCampus = moved?.whereabouts?.name;
   const [isChecked, setChecked] = useState(false);
   const clashes = kind === 'cancel' ? [] : listClashes(visit, patient.appointments, moved);
   const submit = async (): Promise<Answer> => {
@@ -168,6 +169,9 @@ function Confirmation({ callId, patient, change, close }: ConfirmationProps): Re
           .filter(Boolean)
           .join(' · ')}
       </p>
+      {formerCampus !== undefined && formerCampus !== visit.whereabouts?.name && (
+        <Notice type="warning" title={t('desk.otherCampus', { campus: formerCampus })} />
+      )}
       {needsCheck && (
         <Checkbox autoFocus checked={isChecked} onChange={({ target }) => setChecked(target.checked)}>
           {t('desk.campusChecked')}

@@ -40,7 +40,7 @@ interface SlotFinderProps {
   readonly patient: DeskPatient | null;
   /** False while the desk has opened by itself, when it must not take the keyboard. */
   readonly isFocused: boolean;
-  /** The appointment that is being moved, whose department is searched. */
+  /** The appointment that is being moved, whose department is searched. The search starts with its doctor and campus. */
   readonly moved: Visit | undefined;
   /** While hidden, it keeps its search, so that it can offer the alternatives to a slot that was refused. */
   readonly isHidden: boolean;
@@ -109,12 +109,18 @@ export function SlotFinder(props: SlotFinderProps): ReactNode {
   const box = useRef<InputRef>(null);
   const [typed, setTyped] = useFirstField();
   const [choice, setChoice] = useState<Choice>({});
-  const [chosenCampus, setCampus] = useState('');
+  const [chosenCampus, setCampus] = useState(
+    moved?.whereabouts?.kind === 'known' ? (moved.whereabouts.name ?? '') : '',
+  );
+  const [keptDoctor, setKeptDoctor] = useState<Clinic | undefined>(
+    moved?.doctor ? { department: { code: '', name: moved.department }, doctor: moved.doctor } : undefined,
+  );
   // The choice must stay while the next answer is on its way.
   const [campuses, setCampuses] = useState<readonly string[]>([]);
   const startOf = (day: string): number => periodOf([day, day], zone).from;
   const { words, day, clinics, campus = chosenCampus } = useSearch(typed, moved, campuses);
-  const { clinic = clinics[0], fromWallMs = day === undefined ? undefined : startOf(day), page = 1 } = choice;
+  const named = words === '' ? (keptDoctor ?? clinics[0]) : clinics[0];
+  const { clinic = named, fromWallMs = day === undefined ? undefined : startOf(day), page = 1 } = choice;
   const isChosen = (one: Clinic): boolean =>
     one.department.code === clinic?.department.code && one.doctor === clinic.doctor;
   const hasNoClinic = words !== '' && clinic === undefined;
@@ -202,8 +208,15 @@ export function SlotFinder(props: SlotFinderProps): ReactNode {
             {labelOf(one)}
           </SmallButton>
         ))}
-        {choice.clinic !== undefined && !clinics.some(isChosen) && (
-          <SmallButton onClick={() => setChoice({ fromWallMs })}>{t('desk.allDoctors')}</SmallButton>
+        {clinic !== undefined && !clinics.some(isChosen) && (
+          <SmallButton
+            onClick={() => {
+              setKeptDoctor(undefined);
+              setChoice({ fromWallMs });
+            }}
+          >
+            {t('desk.allDoctors')}
+          </SmallButton>
         )}
         {campuses.length > 0 && (
           <Segmented
