@@ -223,9 +223,12 @@ function triggerOf(row: TableRow<'trigger_log'>): RecordedTrigger {
   };
 }
 
-/** The first and last steps are placed explicitly, because an estimated end or another node's clock may be off. */
+/**
+ * The start and the end of the call are placed explicitly, because an estimated end or another node's clock may be off.
+ * What the staff do afterwards has no node, and follows the end.
+ */
 const STEPS = `SELECT * FROM call_steps WHERE call_id = ?
-  ORDER BY kind <> 'opened', kind = 'ended', wall_ms, node, step_no`;
+  ORDER BY kind <> 'opened', node = '', kind = 'ended', wall_ms, node, step_no`;
 const TRIGGERS_OF_CALL = 'SELECT * FROM trigger_log WHERE call_id = ? ORDER BY wall_ms, trigger_id';
 
 export class RqliteCdrs implements CdrReadPort {

@@ -451,6 +451,20 @@ spec('the history of a call that two nodes handled', { deadlineMs: 60_000 }, (it
     return entries;
   }
 
+  it('has what the staff did afterwards below its end', async (t) => {
+    const { client, records, reader, whenWritten } = await openReal(t);
+    records.open(call('missed', Math.floor(clock.wallMs())));
+    records.close('missed', { reason: 'abandoned' });
+    await whenWritten();
+    const dismissed = `INSERT INTO call_steps (call_id, step_no, wall_ms, kind, node, detail)
+      VALUES ('missed', 0, ?, 'missedCallDismissed', '', '{}')`;
+    await client.execute([[dismissed, Math.floor(clock.wallMs()) + 60_000]], DEADLINE_MS);
+    assert.equal(
+      (await reader.findCall('missed'))?.steps.map(({ kind }) => kind),
+      ['opened', 'ended', 'missedCallDismissed'],
+    );
+  });
+
   it('has one start and one end in whichever order their records arrive', async (t) => {
     const { client, reader } = await openReal(t);
     await applyMigrations(client, { nowWallMs: clock.wallMs(), deadlineMs: DEADLINE_MS });

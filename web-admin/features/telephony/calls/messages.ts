@@ -214,7 +214,7 @@ export const messages = {
   'detail.node': { en: 'node {node}', zh: '节点 {node}' },
   'detail.noKeyword': { en: 'Symptoms entered; no keywords matched', zh: '已录入主诉，未命中关键词' },
   'detail.undone': { en: 'later undone', zh: '已撤销' },
-  'detail.triggers': { en: 'Triggers', zh: '触发记录' },
+  'detail.triggers': { en: 'Trigger', zh: '触发' },
 
   'sipStatus.404': { en: 'Number not found', zh: '空号' },
   'sipStatus.408': { en: 'Request timeout', zh: '请求超时' },

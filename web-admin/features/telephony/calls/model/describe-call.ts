@@ -49,6 +49,15 @@ export function visibleSteps(steps: readonly RecordedStep[]): readonly RecordedS
   );
 }
 
+/** Puts each trigger before the first later step. The steps keep their order, which is not always that of their times. */
+export function placeTriggers(
+  steps: readonly RecordedStep[],
+  triggers: readonly RecordedTrigger[],
+): readonly (RecordedStep | RecordedTrigger)[] {
+  const before = Map.groupBy(triggers, ({ wallMs }) => steps.slice(1).find((step) => step.wallMs > wallMs));
+  return [...steps.flatMap((step) => [...(before.get(step) ?? []), step]), ...(before.get(undefined) ?? [])];
+}
+
 /**
  * Describes what triggered a routing action.
  * @param trigger As call control writes it: `number 120`, `text 胸痛` or `hotKey`.

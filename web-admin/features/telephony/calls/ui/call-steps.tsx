@@ -9,7 +9,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { IvrDetail } from '../../flows/ui/flow-names.tsx';
-import { describeStep, describeTrigger, visibleSteps } from '../model/describe-call.ts';
+import { describeStep, describeTrigger, placeTriggers, visibleSteps } from '../model/describe-call.ts';
 import { describeResult } from '../model/describe-report.ts';
 
 export default function CallSteps({ contact }: ContactProps): ReactNode {
@@ -20,38 +20,31 @@ export default function CallSteps({ contact }: ContactProps): ReactNode {
   return (
     <QueryResult query={query}>
       {({ steps, triggers }) => (
-        <>
-          <Timeline
-            items={visibleSteps(steps).map((step) => ({
-              content: (
-                <>
-                  <b>{codeText(t, 'step', step.kind)}</b>{' '}
-                  <span className="hint">
-                    {timeText(step.wallMs, settings.zone)} · {step.node.toUpperCase()}
-                  </span>
-                  <div className="hint">
-                    {step.kind.startsWith('ivr') ? (
-                      <IvrDetail step={step} all={steps} />
-                    ) : step.kind === 'ended' && contact.diagnosis !== undefined ? (
-                      describeResult(contact, translator)
-                    ) : (
-                      describeStep(step, translator)
-                    )}
-                  </div>
-                </>
-              ),
-            }))}
-          />
-          {triggers.length === 0 ? null : <b>{t('detail.triggers')}</b>}
-          <ul className="plain">
-            {triggers.map((trigger) => (
-              <li key={trigger.triggerId}>
-                {describeTrigger(trigger, translator)}{' '}
-                <span className="hint">{timeText(trigger.wallMs, settings.zone)}</span>
-              </li>
-            ))}
-          </ul>
-        </>
+        <Timeline
+          items={placeTriggers(visibleSteps(steps), triggers).map((entry) => ({
+            content: (
+              <>
+                <b>{'triggerId' in entry ? t('detail.triggers') : codeText(t, 'step', entry.kind)}</b>{' '}
+                <span className="hint">
+                  {[timeText(entry.wallMs, settings.zone), entry.node.toUpperCase()]
+                    .filter(Boolean)
+                    .join(' · ')}
+                </span>
+                <div className="hint">
+                  {'triggerId' in entry ? (
+                    describeTrigger(entry, translator)
+                  ) : entry.kind.startsWith('ivr') ? (
+                    <IvrDetail step={entry} all={steps} />
+                  ) : entry.kind === 'ended' && contact.diagnosis !== undefined ? (
+                    describeResult(contact, translator)
+                  ) : (
+                    describeStep(entry, translator)
+                  )}
+                </div>
+              </>
+            ),
+          }))}
+        />
       )}
     </QueryResult>
   );

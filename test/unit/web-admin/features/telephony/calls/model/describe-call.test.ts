@@ -5,6 +5,7 @@ import {
   describeComplaint,
   describeStep,
   describeTrigger,
+  placeTriggers,
 } from '#web-admin/features/telephony/calls/model/describe-call.js';
 import { createTranslator } from '#test/support/panel/create-translator.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -160,5 +161,16 @@ spec('feedback on entered symptoms', (it) => {
     const denied = describe({ ...none, reason: { ...reason, key: 'trigger.denied' } });
     assert.match(denied.text, /“发热”前面有否定词/);
     assert.is(describe({ ...none, reason: { ...reason, key: 'trigger.uncertain' } }).text, '未触发操作');
+  });
+});
+
+spec("a call's timeline", (it) => {
+  it('has each trigger at its time, and never before the start of the call', () => {
+    const steps = [10, 20, 40].map((wallMs) => ({ wallMs })) as unknown as RecordedStep[];
+    const triggers = [9, 30, 31, 50].map((wallMs) => ({ wallMs })) as unknown as RecordedTrigger[];
+    assert.equal(
+      placeTriggers(steps, triggers).map(({ wallMs }) => wallMs),
+      [10, 9, 20, 30, 31, 40, 50],
+    );
   });
 });
