@@ -9,6 +9,8 @@ import { openLog } from '#cluster/base/log.js';
 import { systemRng } from '#cluster/base/rng.js';
 import { decodeALaw } from '#cluster/base/tone.js';
 import type { AuditEntry } from '#cluster/contracts/audit.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
 import { FakeStore } from '#test/support/fakes/fake-store.js';
 import { channelsOf } from '#test/support/panel/recording-client.js';
 import { byteAt } from '#test/support/panel/recording-site.js';
@@ -23,6 +25,7 @@ import { TestPartner } from '#test/support/sharing/test-partner.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { sealPlainRows } from '#test/support/store/test-seals.js';
+import { planMissedCall, planTicket } from '#test/support/tickets/plan-calls.js';
 import { waitFor } from '#test/support/wait.js';
 
 const PATIENT = 'Patient?identifier=P0000001';
@@ -267,6 +270,21 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
     note('listener', 'recordingAccessed', 'call-1');
     note('unrelated', 'recordingAccessed', 'call-2');
     panel.identity.audit('refused', 'patientRecordOpened', 'call-1', 'refused', { patient: refOf(5) });
+    panel.answers.set('directory', { ...EXAMPLE_DIRECTORY, numberPlan: exampleRouting.numberPlan });
+    await panel.live.refreshDirectory();
+    const [number, wallMs] = ['+8613900000001', Date.now()];
+    await site.store.execute(
+      [
+        planMissedCall({ callId: 'unlinked', number, wallMs }),
+        planMissedCall({ callId: 'same-hash', number: '+443900000001', wallMs }),
+        planMissedCall({ callId: 'of-relative', number, wallMs }),
+        ['INSERT INTO call_patients VALUES (?, ?, 1)', 'of-relative', refOf(6)],
+        planTicket({ ticketId: 'of-number', phone: number, createdWallMs: wallMs }),
+      ],
+      5000,
+    );
+    for (const callId of ['unlinked', 'same-hash', 'of-relative']) note(callId, 'recordingAccessed', callId);
+    note('reader', 'ticketViewed', '100001');
     note('=last', 'callMonitored', 'own');
     const body = { identifier: 'P0000005' };
     await waitFor(
@@ -275,6 +293,7 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
     );
     const { entries } = await officer.call<AccessReportView>('access-report', body);
     const expected = ['=last', 'candidate', 'listener', `partner:${partnerId}`, 'popped', officer.accountId];
+    expected.push('unlinked', 'reader');
     assert.equal([...new Set(entries.map(({ actor }) => actor))].sort(), expected.sort());
     assert.ok(entries.every(({ isSigned }) => isSigned));
     assert.not.match(JSON.stringify(entries), refOf(7));

@@ -2,9 +2,12 @@
 import type { AuditFilter, AuditPort, FoundEntry } from '#cluster/audit/audit-port.js';
 import { normaliseTypedNumber } from '#cluster/base/written-text.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
+import { decryptParty, PARTY, partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { ServiceContext } from '../../base/context.js';
+import { formsOfNumber, isSameNumber } from '../../base/model/directory-lookups.js';
+import { findIdsOfNumber } from '../../base/number-matches.js';
 import { findContactIds, labelOf, refsOf } from '../sharing/patients.js';
 import { actorNameOf, isPartnerActor } from '../../base/model/audit-actors.js';
 import type { AccessReportView } from './schemas.js';
@@ -25,6 +28,45 @@ const SHOWN_DETAILS = [
   'patientRequest',
 ];
 
+const UNLINKED_CALLS = `SELECT call_id AS id, direction, ${PARTY} AS party /* string */ FROM calls
+  WHERE party_hash IN ${LISTED} AND party_hash IS NOT NULL
+  AND NOT EXISTS (SELECT 1 FROM call_patients WHERE call_id = calls.call_id)` as const;
+const UNLINKED_CONVERSATIONS = `SELECT id FROM conversations WHERE id IN ${LISTED} AND patient_ref IS NULL
+  AND NOT EXISTS (SELECT 1 FROM call_patients WHERE call_id = conversations.id)` as const;
+
+async function findIdsOfNumbers(
+  context: ServiceContext,
+  table: 'tickets' | 'conversations',
+  phones: readonly string[],
+): Promise<string> {
+  const ids = await Promise.all(phones.map((phone) => findIdsOfNumber(context, table, phone)));
+  return JSON.stringify(ids.flat());
+}
+
+/** Finds the calls and conversations with the patient's numbers that are linked to no patient. */
+async function findUnlinkedIds(
+  context: ServiceContext,
+  phones: readonly string[],
+): Promise<readonly string[]> {
+  const { store, dataKey, directory } = context;
+  const forms = phones.flatMap((phone) => formsOfNumber(directory(), phone));
+  const lookups = forms.flatMap((form) => partyHashes(dataKey, form));
+  const calls = await store.history([UNLINKED_CALLS, JSON.stringify(lookups)], {
+    series: 'calls',
+    lookups,
+    idOf: ({ id }) => id,
+  });
+  // Another number can have the same hash.
+  const own = calls.filter(({ direction, party }) =>
+    phones.some((phone) => isSameNumber(directory(), phone, decryptParty(dataKey, direction, party))),
+  );
+  const conversations = await store.scan([
+    UNLINKED_CONVERSATIONS,
+    await findIdsOfNumbers(context, 'conversations', phones),
+  ]);
+  return [...own, ...conversations].map(({ id }) => id);
+}
+
 /** Finds the entries that name no patient, by the call, conversation, ticket, SMS, call task or campaign that they are about. */
 async function planSubjectSearches(
   context: ServiceContext,
@@ -33,14 +75,15 @@ async function planSubjectSearches(
   const { store, dataKey } = context;
   const idsOf = async (statement: Statement): Promise<readonly string[]> =>
     (await store.scan(statement)).map(({ id }) => String(id));
-  const contactIds = await findContactIds(context, card);
+  const { phones = [] } = card.patient;
+  const contactIds = [...(await findContactIds(context, card)), ...(await findUnlinkedIds(context, phones))];
   const [refs, contacts] = [refsOf(card), JSON.stringify(contactIds)];
   const { numberPlan } = context.directory();
-  const hashes = (card.patient.phones ?? []).flatMap((phone) =>
+  const hashes = phones.flatMap((phone) =>
     dataKey.hashes((numberPlan && normaliseTypedNumber(phone, numberPlan)) ?? phone),
   );
   const tickets = `SELECT number AS id FROM tickets WHERE patient_ref IN ${LISTED}
-    OR (patient_ref IS NULL AND contact_id IN ${LISTED})`;
+    OR (patient_ref IS NULL AND (contact_id IN ${LISTED} OR ticket_id IN ${LISTED}))`;
   return [
     {
       subjects: contactIds,
@@ -60,7 +103,7 @@ async function planSubjectSearches(
       ],
     },
     {
-      subjects: await idsOf([tickets, refs, contacts]),
+      subjects: await idsOf([tickets, refs, contacts, await findIdsOfNumbers(context, 'tickets', phones)]),
       actions: ['ticketViewed', 'ticketNumberRevealed', 'ticketFileDownloaded'],
     },
     {
