@@ -216,6 +216,19 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
     );
   });
 
+  it('hides a case from the account that it is about', async (t) => {
+    const { panel, record, manager } = await open(t);
+    const suspect = await panel.user(['dutyManager']);
+    const { accountId, name } = panel.identity.options.cache.accounts.at(-1)!;
+    await store.execute([["REPLACE INTO accounts VALUES (?, ?, 1, '{}')", accountId, name]], DEADLINE_MS);
+    await record(times(15, (index) => audited(accountId, 'patientDenied', `p${String(index)}`, Date.now())));
+    const totals = [manager, suspect].map((user) => user<{ total: number }>('POST', 'tickets/search', {}));
+    assert.equal(
+      (await Promise.all(totals)).map(({ total }) => total),
+      [1, 0],
+    );
+  });
+
   it('counts the patients that agents choose, spares a switchboard, and does nothing on standby', async (t) => {
     const { record, events, manager, nodes, tick } = await open(t);
     await manager('POST', 'risk/numbers', { number: '+86106588*', list: 'allow' });
