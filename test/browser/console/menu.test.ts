@@ -173,7 +173,7 @@ spec('the menu of a site that uses every feature', { deadlineMs: 240_000 }, (it,
         'network.timeServers',
         'webChat.allowedOrigins',
         'models.deadline',
-        'risk.limits',
+        'nav.selfServiceLimits',
       ] as const)
         for (const found of await search(zh[key], en[key])) assert.ok(found.includes(texts[key]), key);
     });

@@ -23,7 +23,8 @@ const view = (user: User, path: string) => user<TicketView>('GET', path);
 /** Returns the rows of one group as `value count resolved late`. */
 async function totalsOf(user: User, group: TicketTotal['group']): Promise<readonly string[]> {
   return Object.values(await user<Record<string, TicketTotal>>('POST', 'tickets/totals', {}))
-    .filter((row): row is TicketTotal => typeof row === 'object' && row.group === group)
+    .filter((row): row is TicketTotal => typeof row === 'object')
+    .filter((row) => row.group === group)
     .map(({ value, count, resolved, late }) => [value, count, resolved, late].join(' '))
     .toSorted();
 }
