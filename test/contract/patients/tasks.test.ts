@@ -303,7 +303,7 @@ spec('the task list', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal(await read('SELECT call_id FROM call_steps WHERE step_no = 0'), ['chosen']);
   });
 
-  it('lists the tickets that wait for a call, each for its assignee', async (t) => {
+  it('lists the open tickets, those for which a patient waits first, each for its assignee', async (t) => {
     const { panel, agent } = await open(t);
     const [user, colleague] = [await agent(), await agent()];
     const assignee = panel.identity.options.cache.accounts.at(-1)!.accountId;
@@ -330,7 +330,10 @@ spec('the task list', { deadlineMs: 60_000 }, (it, before) => {
       'ticket.fromWardline open',
       'ticket.assigned assigned',
       'ticket.ofLeaver open',
+      'ticket.withoutNumber open',
       'ticket.resolved open',
+      'ticket.inWork open',
+      'ticket.risk open',
     ]);
     assert.is(await take(colleague, { id: 'ticket.assigned' }), 'ticket.assigned');
     assert.is(

@@ -1,4 +1,5 @@
 /** Who may settle a ticket, and the deadlines and the credit of each hand-over (docs/adr/0187). */
+import type { TaskList } from '#appliance/business/patients/tasks/schemas.js';
 import type { FoundTickets, TicketTotal, TicketView } from '#appliance/business/patients/tickets/schemas.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
@@ -81,6 +82,18 @@ spec("a ticket's life", { deadlineMs: 300_000 }, (it, before) => {
     assert.is(await attempt(handler, 'PATCH', unnamed, { status: 'closed', rating: 5 }), REFUSED);
     assert.is(await attempt(desk, 'PATCH', named, { owner: '' }), 'ok');
     assert.is((await view(desk, named)).owner, 'reception');
+  });
+
+  it("is on the office's task list once the department has returned it", async (t) => {
+    const { panel, officeAt } = await start(t);
+    const [office, pharmacy] = [await officeAt(FRIDAY), await panel.user(['agent'], ['pharmacy'])];
+    const countTasks = () =>
+      Promise.all([office, pharmacy].map(async (user) => (await user<TaskList>('GET', 'tasks')).open));
+    const path = await open(office);
+    await send(office, path, 'pharmacy');
+    assert.equal(await countTasks(), [0, 1]);
+    await step(pharmacy, path, 'return');
+    assert.equal(await countTasks(), [1, 0]);
   });
 
   it('counts a complaint for the department to which it was sent, unless another was entered', async (t) => {

@@ -7,10 +7,16 @@ import { scopeParameterOf, type Actor } from '../../base/model/actor.js';
 import { isSameNumber } from '../../base/model/directory-lookups.js';
 import { findCallPatient, type AgentCall } from '../access/index.js';
 import { conditionOf, DUE, matchIdentifier } from './filter-tickets.js';
-import { decideAccess, ticketScopeOf, type TicketScope } from './model/ticket-access.js';
+import {
+  decideAccess,
+  isTicketStaff,
+  listActions,
+  ticketScopeOf,
+  type TicketScope,
+} from './model/ticket-access.js';
 import { searchText } from './scan-tickets.js';
 import { TicketSummary, type FoundTickets, type TicketFilter } from './schemas.js';
-import { summaryOf, type TicketRow } from './ticket-store.js';
+import { summaryOf } from './ticket-store.js';
 
 const PAGE_SIZE = 20;
 const CALLER_TICKETS_MAX = 10;
@@ -115,37 +121,43 @@ export async function listContactTickets(
     .map((row) => summaryOf(context, actor, row));
 }
 
+/** The department that must act next: the one that has the ticket, and its owner after the reply. */
+const NEXT_DEPARTMENT = "iif(status = 'resolved', COALESCE(owner, department), department)";
+/** A patient waits for a call about what Wardline has opened. Other tickets come after the patients who wait. */
+const CATEGORY = "iif(status <> 'resolved' AND created_by = '' AND channel <> 'risk', 'request', 'routine')";
+
 /**
- * Selects the tickets that wait for a call, for the task list. One that Wardline has opened for a patient waits until it is
- * resolved. One that an agent has opened waits for its follow-up call from then on. One that has been sent to another department
- * waits for its owner's call once that department has replied. A message or a programme's exception is listed even without a number.
+ * Selects the tickets for the task list: every unresolved one, and a resolved one that waits for its follow-up call. A ticket
+ * that Wardline has opened needs that call only if it was sent to another department. A party has a task only while it must reply.
  */
 export function selectTicketsToCall(actor: Actor): Statement {
   const since = 'COALESCE(resolved_wall_ms, created_wall_ms)';
   const sql = `SELECT ticket_id, iif(channel = 'voicemail' AND contact_id IS NOT NULL, 'call ' || contact_id, 'ticket ' || ticket_id),
-      phone_hash, COALESCE(owner, department), iif(status = 'resolved', 'routine', 'request'),
-      status <> 'resolved' AND priority = 'urgent', ${since}, ${since}, iif(owner IS NULL, assignee, NULL)
-    FROM tickets INDEXED BY tickets_unclosed WHERE status <> 'closed'
-      AND (? IS NULL OR COALESCE(owner, department) IN ${LISTED})
-      AND iif(status = 'resolved', owner IS NOT NULL OR (type <> 'voicemail' AND created_by <> ''),
-        owner IS NULL AND created_by = '')
-      AND rated IS NOT ? AND channel <> 'risk' AND (phone_hash IS NOT NULL OR channel IN ('voicemail', 'followUp'))`;
-  return [sql, scopeParameterOf(actor), scopeParameterOf(actor), actor.name];
+      phone_hash, ${NEXT_DEPARTMENT}, ${CATEGORY}, status <> 'resolved' AND priority = 'urgent', ${since}, ${since},
+      iif(department = ${NEXT_DEPARTMENT}, assignee, NULL)
+    FROM tickets INDEXED BY tickets_unclosed WHERE status <> 'closed' AND (? IS NULL OR ${NEXT_DEPARTMENT} IN ${LISTED})
+      AND (status <> 'resolved' OR owner IS NOT NULL OR (type <> 'voicemail' AND created_by <> '')) AND rated IS NOT ?
+      AND (IFNULL(concerned, '') NOT IN ${LISTED} OR (status <> 'resolved' AND department IN ${LISTED}))`;
+  const [scope, own] = [scopeParameterOf(actor), JSON.stringify(actor.departments)];
+  return [sql, scope, scope, actor.name, own, own];
 }
 
 /** Reads some of the tickets that `selectTicketsToCall` has selected. */
 export async function listTicketsToCall(
   { store, dataKey, accounts }: ServiceContext,
   ticketIds: readonly string[],
-): Promise<readonly { row: TicketRow; number: string; subject: string; assignee: string | undefined }[]> {
+) {
   const rows = await store.readLatest([
-    `SELECT * FROM tickets WHERE ticket_id IN ${LISTED}`,
+    `SELECT *, ${NEXT_DEPARTMENT} AS next_department /* string */, ${CATEGORY} AS category /* 'request' | 'routine' */
+      FROM tickets WHERE ticket_id IN ${LISTED}`,
     JSON.stringify(ticketIds),
   ]);
   return rows.map((row) => {
     // The task of an assignee who has left, or who takes no calls, goes to the department.
-    const assignee = row.owner === null ? accounts.findAccount(row.assignee ?? '') : undefined;
-    const mayCall = assignee?.isDisabled === false && decideAccess(assignee, row) === 'manage';
+    const assignee =
+      row.department === row.next_department ? accounts.findAccount(row.assignee ?? '') : undefined;
+    const mayCall =
+      assignee?.isDisabled === false && isTicketStaff(assignee) && listActions(assignee, row).length > 0;
     return {
       row,
       number: decryptForDisplay(dataKey, 'tickets.phone', row.phone),

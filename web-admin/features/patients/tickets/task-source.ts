@@ -1,4 +1,4 @@
-/** Puts the tickets that wait for a call on the task list. A ticket is finished on its own form, or with its voicemail. */
+/** Puts the open tickets on the task list. A ticket is finished on its own form, or with its voicemail. */
 import type { TaskSource } from '#appliance/business/patients/tasks/index.js';
 import {
   listTicketsToCall,
@@ -17,9 +17,9 @@ export const ticketTasks: TaskSource = {
       return {
         id: row.ticket_id,
         cause: messageId === null ? `ticket ${row.ticket_id}` : `call ${messageId}`,
-        category: isResolved ? 'routine' : 'request',
+        category: row.category,
         wallMs: row.resolved_wall_ms ?? row.created_wall_ms,
-        department: row.owner ?? row.department,
+        department: row.next_department,
         number,
         assignee,
         isUrgent: !isResolved && row.priority === 'urgent',
