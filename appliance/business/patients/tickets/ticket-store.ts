@@ -24,7 +24,15 @@ export type TicketRow = TableRow<'tickets'>;
 export interface NewEvent {
   readonly eventId: string;
   readonly actor: string;
-  readonly kind: 'changed' | 'comment' | 'called' | 'noAnswer' | 'recall' | 'attached' | 'detached' | TicketStep['step'];
+  readonly kind:
+    | 'changed'
+    | 'comment'
+    | 'called'
+    | 'noAnswer'
+    | 'recall'
+    | 'attached'
+    | 'detached'
+    | TicketStep['step'];
   /** Never patient data. */
   readonly detail?: Readonly<Record<string, string>>;
   readonly text?: string | undefined;
