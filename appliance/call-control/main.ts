@@ -103,6 +103,7 @@ import { SelfTest, type SelfTestOptions } from './diagnostics/self-test.js';
 import { SipTraces } from './diagnostics/sip-traces.js';
 import { DrachtioSignalling } from './signalling/drachtio-signalling.js';
 import { PhoneMonitor, type PhoneMonitorOptions } from './agents/phone-monitor.js';
+import { RefusedCalls } from './agents/refused-calls.js';
 import { EngineRejections } from './inbound/engine-rejections.js';
 import { RiskLists } from './risk/risk-lists.js';
 import { RiskSync } from './risk/risk-sync.js';
@@ -697,7 +698,13 @@ async function main(): Promise<void> {
     control.registrar.setHeld(own.id, true);
     stored.onHolder(own.id, true);
   });
-  const phones = openPhoneMonitor(node, { seats: control.seats, signalling, clock, log });
+  const phones = openPhoneMonitor(node, {
+    seats: control.seats,
+    partner: control.partner,
+    signalling,
+    clock,
+    log,
+  });
   const risk = openRiskSync(configs, riskLists, store, { clock, log });
   const rejections = new EngineRejections({
     engine: pollEngine,
@@ -730,6 +737,8 @@ async function main(): Promise<void> {
   const isAdmitted = (address: string): boolean => createAdmissionRule(site, telephony)(address);
   const { admin, engine, notify } = await serveAdminSocket(node, {
     lineTest: new LineTest({ telephony, control, signalling, traces, isAdmitted, nextId, clock }),
+    phoneMonitor: phones,
+    refusedCalls: new RefusedCalls({ events: control.events, seats: control.seats, clock }),
     selfTest,
     readSharedSecret: () => readSharedSecret(node),
     prompts,

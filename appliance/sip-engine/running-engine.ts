@@ -234,6 +234,9 @@ export class RunningEngine {
       vouch: (address) => {
         transport.vouch(address);
       },
+      onUnknownUser: (address) => {
+        transport.problems.note(address, 'unknownUser');
+      },
     });
     this.#digest = requests.digest;
     this.#flowLink = config.flowLink && openFlowLink(config.flowLink, parts, () => this.engine);

@@ -21,7 +21,7 @@ import {
 import type { LinePlans } from '../base/carrier-lines.js';
 import { PHONE_STEPS, type PhoneObservations } from './phone-check.js';
 import type { ConfigVersion } from './call-control-config.js';
-import type { RefusedRegistration } from './sip-engine.js';
+import type { RefusedRegistration, SourceProblem } from './sip-engine.js';
 
 /** The author of a version with which call control has undone a change of the trunks. Their IDs follow it. */
 export const TRUNK_GUARD_AUTHOR = 'trunkGuard:';
@@ -41,6 +41,41 @@ export interface ControlDevices {
   readonly options: DeviceOptions & Pick<Listed, 'revision'>;
 }
 
+/**
+ * - `unconfirmed`: a UDP phone that has never responded to OPTIONS. It is still offered calls.
+ * - `silent`: a UDP phone that has stopped responding.
+ * - `disconnected`: the TCP or TLS connection is gone.
+ * - `ended`: the registration has expired or was withdrawn.
+ */
+export const REGISTRATION_STATES = ['usable', 'unconfirmed', 'silent', 'disconnected', 'ended'] as const;
+
+export interface PhoneRegistration {
+  /** The source of the REGISTER. */
+  readonly address: string;
+  readonly transport: string;
+  /** The model and firmware, as the phone names them. */
+  readonly userAgent: string;
+  readonly registeredWallMs: number;
+  readonly state: (typeof REGISTRATION_STATES)[number];
+}
+
+/** A call that a phone has refused without ringing, or that has not reached it. */
+export interface RefusedCall {
+  readonly status: number;
+  readonly atWallMs: number;
+}
+
+/** What one node knows about a phone. */
+export interface PhoneReport {
+  /** The current registrations or, if there is none, the last one since call control has started. */
+  readonly registrations: readonly PhoneRegistration[];
+  /** The phone is registered at the partner, and this node cannot use that connection. */
+  readonly isCutOff?: boolean;
+  readonly refusedCall?: RefusedCall;
+  /** When the phone last rang for a call of this node. */
+  readonly rungWallMs?: number;
+}
+
 export interface ControlDeviceStatus {
   /** The version that call control and the SIP engine both use; null while they differ. */
   readonly version: number | null;
@@ -50,6 +85,9 @@ export interface ControlDeviceStatus {
   readonly channels: Readonly<Record<string, number>>;
   /** The last registration that this node has refused, keyed by seat ID. */
   readonly refusals?: Readonly<Record<string, RefusedRegistration>>;
+  /** Keyed by seat ID. */
+  readonly phones?: Readonly<Record<string, PhoneReport>>;
+  readonly sources?: readonly SourceProblem[];
 }
 
 /** A phone or trunk that cannot be heard until `address` is added to `setting`. */

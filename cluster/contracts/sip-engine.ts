@@ -73,6 +73,8 @@ export const REFUSAL_REASONS = [
   'tlsRequired',
   'otherSeat',
   'expiry',
+  'noCredentials',
+  'foreignContact',
 ] as const;
 
 /** The last REGISTER of a phone that the engine or call control has refused. */
@@ -83,18 +85,42 @@ export interface RefusedRegistration {
   readonly atWallMs: number;
 }
 
+export const SOURCE_PROBLEMS = [
+  'certificateUntrusted',
+  'certificateExpired',
+  'certificateRejected',
+  'tlsVersion',
+  'tlsCipher',
+  'notTls',
+  'tlsOnPlainPort',
+  'handshakeAborted',
+  'closedAfterHandshake',
+  'unknownUser',
+  'blocked',
+  'tooManyConnections',
+] as const;
+
+/** The last failure of a device that has not named a known phone, and has not authenticated since. */
+export interface SourceProblem {
+  readonly reason: (typeof SOURCE_PROBLEMS)[number];
+  readonly address: string;
+  readonly atWallMs: number;
+}
+
 type Empty = Record<string, never>;
 
 const ownership = { addressId: text(), generation: integer(0) };
 
 export const SIP_ENGINE_CONTRACT = {
   status: method({}).returns<EngineStatus>(),
-  /** Lists the registered Contact URIs whose TCP or TLS connection is open. */
+  /** Lists the registered Contact URIs whose TCP or TLS connection is open, here or at the partner. */
   connectedContacts: method({}).returns<readonly string[]>(),
   /** Returns the number of failed logins since the last call, for the 20 IP addresses with the most. */
   takeFailedLogins: method({}).returns<Readonly<Record<string, number>>>(),
   /** Returns the last REGISTER of each configured user that has failed authentication. */
   refusedRegistrations: method({}).returns<readonly (readonly [user: string, RefusedRegistration])[]>(),
+  /** Lists the devices that could not connect or have used an unknown name, oldest first. */
+  sourceProblems: method({}).returns<readonly SourceProblem[]>(),
   /** Lists the rejected INVITEs. Each stays listed until its Call-ID is passed in `handled`. */
   rejectedInvites: method({ handled: array(text()) }).returns<readonly RejectedInvite[]>(),
   /**

@@ -106,6 +106,7 @@ export class Registration {
     const device =
       instance === undefined ? '' : `;+sip.instance="<urn:uuid:${instance}>";reg-id=${String(regId)}`;
     return [
+      ['User-Agent', 'Wardline softphone'],
       ['From', `${aor};tag=${this.#tag}`],
       ['To', aor],
       ['Call-ID', this.#callId],

@@ -26,6 +26,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/call-control/acd/model/queue-entry.ts',
       'appliance/call-control/acd/model/queue-order.ts',
       'appliance/call-control/acd/model/unattended-phones.ts',
+      'appliance/call-control/agents/phone-monitor.ts',
       'appliance/call-control/callbacks/callback-limits.ts',
       'appliance/call-control/calls/acceptance-prompt.ts',
       'appliance/call-control/calls/model/call-attendance.ts',

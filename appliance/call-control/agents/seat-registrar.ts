@@ -28,14 +28,16 @@ export function isReachable({ bindings, partnerBindings }: SeatEntry, nowWallMs:
   return [bindings, partnerBindings].some((some) => usableBindings(some, nowWallMs).length > 0);
 }
 
-/** A registration over TCP or TLS. */
-export interface ConnectedPhone {
+/** One registration of a seat. */
+export interface RegisteredPhone {
   readonly entry: SeatEntry;
   readonly binding: Binding;
 }
 
 export class SeatRegistrar {
   readonly #options: SeatRegistrarOptions;
+  /** The last registration on this node of each seat that has lost one, keyed by seat ID. */
+  readonly #ended = new Map<string, Binding>();
 
   constructor(options: SeatRegistrarOptions) {
     this.#options = options;
@@ -54,7 +56,7 @@ export class SeatRegistrar {
     const wasReachable = isReachable(entry, clock.wallMs());
     const before = entry.bindings;
     const { bindings, answer } = applyRegister(before, request, clock.wallMs(), DEFAULT_REGISTRAR_RULES);
-    entry.bindings = bindings;
+    this.#setBindings(entry, bindings);
     // Log the source address; it is the only trace of where a stolen password is used from.
     for (const { uri } of bindings)
       if (!before.some((one) => one.uri === uri))
@@ -68,26 +70,54 @@ export class SeatRegistrar {
     return withEarlyRefresh(answer, request, countTls);
   }
 
-  /** Lists the registrations over TCP or TLS on this node, and optionally those made on the partner. */
-  listConnected(includesPartner: boolean): readonly ConnectedPhone[] {
+  /** Lists the registrations on this node, and optionally those made on the partner. */
+  list(includesPartner: boolean): readonly RegisteredPhone[] {
     return [...this.#options.entries()].flatMap((entry) =>
-      [...entry.bindings, ...(includesPartner ? entry.partnerBindings : [])]
-        .filter(({ connection }) => connection !== undefined)
-        .map((binding) => ({ entry, binding })),
+      [...entry.bindings, ...(includesPartner ? entry.partnerBindings : [])].map((binding) => ({
+        entry,
+        binding,
+      })),
     );
   }
 
-  /** Records whether a phone is disconnected. Does nothing if it has registered again in the meantime. */
-  setDisconnected({ entry, binding }: ConnectedPhone, isDisconnected: boolean): void {
+  /** Like `list`, but only those over TCP or TLS. */
+  listConnected(includesPartner: boolean): readonly RegisteredPhone[] {
+    return this.list(includesPartner).filter(({ binding }) => binding.connection !== undefined);
+  }
+
+  /** Lists the seats whose usable registrations are all on the partner. */
+  listOnlyAtPartner(): readonly { readonly seatId: string; readonly bindings: readonly Binding[] }[] {
+    const nowWallMs = this.#options.clock.wallMs();
+    return [...this.#options.entries()].flatMap(({ seat, bindings: own, partnerBindings }) => {
+      const bindings =
+        usableBindings(own, nowWallMs).length === 0 ? usableBindings(partnerBindings, nowWallMs) : [];
+      return bindings.length === 0 ? [] : [{ seatId: seat.id, bindings }];
+    });
+  }
+
+  /** Returns the registration with whose end the seat last lost its phone on this node. */
+  findLastBinding(seatId: string): Binding | undefined {
+    return this.#ended.get(seatId);
+  }
+
+  /** Records the result of a check. Does nothing if the phone has registered again in the meantime. */
+  setHealth(
+    { entry, binding }: RegisteredPhone,
+    health: Pick<Binding, 'isDisconnected' | 'answersOptions'>,
+  ): void {
     const { persist, notifyAcd, listener, log } = this.#options;
     const side = entry.bindings.includes(binding) ? 'bindings' : 'partnerBindings';
-    if (!entry[side].includes(binding) || (binding.isDisconnected ?? false) === isDisconnected) return;
-    entry[side] = entry[side].map((one) => (one === binding ? { ...one, isDisconnected } : one));
+    const wasDisconnected = binding.isDisconnected ?? false;
+    const { isDisconnected = wasDisconnected, answersOptions = binding.answersOptions } = health;
+    const isSame = isDisconnected === wasDisconnected && answersOptions === binding.answersOptions;
+    if (isSame || !entry[side].includes(binding)) return;
+    entry[side] = entry[side].map((one) => (one === binding ? { ...one, ...health } : one));
     const seatId = entry.seat.id;
-    log.info(
-      { seat: seatId, contact: binding.uri },
-      isDisconnected ? 'phone connection lost' : 'phone connection restored',
-    );
+    if (isDisconnected !== wasDisconnected)
+      log.info(
+        { seat: seatId, contact: binding.uri },
+        isDisconnected ? 'phone connection lost' : 'phone connection restored',
+      );
     notifyAcd(entry);
     persist(entry);
     if (side === 'bindings') listener.onPublish({ kind: 'bindings', seatId, bindings: entry.bindings });
@@ -111,13 +141,19 @@ export class SeatRegistrar {
 
   removeExpired(entry: SeatEntry, nowWallMs: number): void {
     const { bindings, partnerBindings } = entry;
-    entry.bindings = liveBindings(bindings, nowWallMs);
+    this.#setBindings(entry, liveBindings(bindings, nowWallMs));
     entry.partnerBindings = liveBindings(partnerBindings, nowWallMs);
     const left = entry.bindings.length + entry.partnerBindings.length;
     if (left === bindings.length + partnerBindings.length) return;
     this.#options.log.info({ seat: entry.seat.id, left }, 'phone registration expired');
     this.#options.notifyAcd(entry);
     this.#options.listener.onPhoneStateUncertain(entry.seat.id);
+  }
+
+  #setBindings(entry: SeatEntry, bindings: readonly Binding[]): void {
+    const last = entry.bindings.at(-1);
+    if (bindings.length === 0 && last !== undefined) this.#ended.set(entry.seat.id, last);
+    entry.bindings = bindings;
   }
 
   /** Detects a phone restart: a phone keeps the same REGISTER Call-ID until it restarts (RFC 3261 10.2). */

@@ -62,7 +62,15 @@ export interface AdminControl {
   readonly registrar: Pick<TrunkRegistrar, 'findServiceRoute' | 'list'>;
   readonly seats: Pick<
     SeatRegistry,
-    'findSeat' | 'isHolder' | 'list' | 'nodes' | 'ownBindingsOf' | 'ownDevicesOf' | 'countReady'
+    | 'areAllOurs'
+    | 'registrar'
+    | 'findSeat'
+    | 'isHolder'
+    | 'list'
+    | 'nodes'
+    | 'ownBindingsOf'
+    | 'ownDevicesOf'
+    | 'countReady'
   >;
   readonly speech: Pick<CallSpeech, 'report'>;
   readonly tests: Pick<TestCalls, 'list' | 'run' | 'runToSite'>;

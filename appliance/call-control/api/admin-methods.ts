@@ -30,6 +30,7 @@ import type { AdminControl } from './admin-control.js';
 import { conversationMethods } from './conversation-methods.js';
 import { deviceAlarms, deviceMethods, type DeviceParts } from './device-methods.js';
 import { flowAlarms, flowMethods, type FlowParts } from './flow-methods.js';
+import { phoneAlarms } from './phone-status.js';
 import type { RingSignal } from './ring-signal.js';
 import type { DialogSyncMonitor } from '../replication/dialog-sync-monitor.js';
 import { findHelperLeg, isInConversation } from '../calls/model/call-outcome.js';
@@ -225,6 +226,7 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
       ...control.ties.alarms,
       ...control.ownCalls.loops.alarms,
       ...deviceAlarms(parts),
+      ...phoneAlarms(parts),
       ...control.conferences.alarms,
       ...flowAlarms(parts),
     ],

@@ -8,7 +8,7 @@ import type {
   PhoneSecrets,
 } from '#cluster/contracts/call-control-devices.js';
 import type { Client, Handlers, ParamsOf } from '#cluster/base/contract.js';
-import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
+import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
 import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
 import {
@@ -27,6 +27,8 @@ import type { TelephonySeat } from '#cluster/schema/telephony.js';
 import { planProbe } from '#firmware-config/derive/trunk-requests.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
 import { checkDigitRules } from '#firmware-config/validate/check-numbers.js';
+import type { PhoneMonitor } from '../agents/phone-monitor.js';
+import type { RefusedCalls } from '../agents/refused-calls.js';
 import type { EnginePeers } from '../config/engine-peers.js';
 import type { RuntimeConfig } from '../config/open-config.js';
 import { findBlockedAudio } from '../diagnostics/blocked-audio.js';
@@ -35,6 +37,7 @@ import type { RejectedMediaMonitor } from '../diagnostics/rejected-media.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
 import type { ProbeAnswer, SignallingPort } from '../ports/signalling-port.js';
 import type { AdminControl } from './admin-control.js';
+import { readPhoneStatus } from './phone-status.js';
 import { resyncPhone } from './resync-phone.js';
 
 export interface DeviceParts {
@@ -45,6 +48,8 @@ export interface DeviceParts {
   readonly prompts: Pick<PromptResolver, 'has'>;
   readonly rejectedMedia: Pick<RejectedMediaMonitor, 'list' | 'onFlows'>;
   readonly lineTest: LineTest;
+  readonly phoneMonitor: Pick<PhoneMonitor, 'cutOffSeatIds' | 'hasAddress'>;
+  readonly refusedCalls: Pick<RefusedCalls, 'findRefusal' | 'findRungWallMs'>;
   readonly askEngine: Client<SipEngineContract>;
   readonly site: Site;
   readonly nodeId: string;
@@ -52,8 +57,6 @@ export interface DeviceParts {
 }
 
 type Methods = typeof DEVICE_METHODS;
-
-const REFUSAL_SHOWN_MS = 7 * DAY_MS;
 
 /** Reports a version that is active in the store but not in use on this node. */
 export function deviceAlarms({ runtimeConfig, enginePeers }: DeviceParts): readonly ServiceAlarm[] {
@@ -177,20 +180,6 @@ function configMethods(parts: DeviceParts) {
   } satisfies Partial<Handlers<Methods>>;
 }
 
-/** Returns each seat's last refused registration. The SIP engine checks the password, and call control everything else. */
-async function readRefusals({ control, runtimeConfig, askEngine, clock }: DeviceParts) {
-  const all = [...(await askEngine('refusedRegistrations').catch(() => [])), ...control.phones.refused];
-  const latest = new Map(all.sort(([, one], [, other]) => one.atWallMs - other.atWallMs));
-  return Object.fromEntries(
-    runtimeConfig.telephony.seats.flatMap(({ id, user }) => {
-      const refusal = latest.get(user);
-      return refusal === undefined || clock.wallMs() - refusal.atWallMs > REFUSAL_SHOWN_MS
-        ? []
-        : [[id, refusal] as const];
-    }),
-  );
-}
-
 export function deviceMethods(parts: DeviceParts): Handlers<Methods> {
   const { control, runtimeConfig, enginePeers, signalling, site, clock } = parts;
   const { devices, telephony } = runtimeConfig;
@@ -216,7 +205,7 @@ export function deviceMethods(parts: DeviceParts): Handlers<Methods> {
       version: enginePeers.isApplied ? devices.accepted.version : null,
       contacts: Object.fromEntries(telephony.seats.map(({ id }) => [id, contactsOf(id)])),
       channels: control.lines.inUse,
-      refusals: await readRefusals(parts),
+      ...(await readPhoneStatus(parts)),
     }),
     mediaNetworks: () => {
       if (devices.accepted.version === 0) return null;

@@ -90,6 +90,7 @@ export interface RegisterRequest {
   readonly sipCallId: string;
   readonly cseq: number;
   readonly source: Source;
+  readonly userAgent?: string | undefined;
 }
 
 export interface RegisterAnswer {

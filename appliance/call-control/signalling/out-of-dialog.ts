@@ -89,6 +89,7 @@ export class OutOfDialogRequests {
       sipCallId: request.get('Call-ID'),
       cseq: Number.parseInt(request.get('CSeq'), 10) || 0,
       source: sourceOf(request),
+      userAgent: header(request, 'User-Agent')?.slice(0, USER_AGENT_LENGTH_MAX),
     });
     response.send(answer.status, undefined, { headers: registerHeaders(answer) });
   }

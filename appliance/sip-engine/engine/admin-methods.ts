@@ -47,6 +47,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     connectedContacts: () => engine.connectedContacts(),
     takeFailedLogins: () => transport.takeFailures(),
     refusedRegistrations: () => [...(parts.digest?.refused ?? [])],
+    sourceProblems: () => transport.problems.list(),
     rejectedInvites: ({ handled }) => engine.rejectedInvites.list(handled),
     takeOver: ({ addressId, generation, isNotTakenOver = false }) =>
       engine.takeOver(addressId, generation, isNotTakenOver),

@@ -189,6 +189,10 @@ export class SourceGuard {
     if (penalty !== undefined) penalty.value = 0;
   }
 
+  isTrusted(source: string): boolean {
+    return this.#trusted.has(source);
+  }
+
   /** Whether a source is trusted or has authenticated. */
   isKnown(source: string): boolean {
     return this.#isVouched(source) || this.#trusted.has(source);

@@ -10,6 +10,7 @@ import { TLSSocket } from 'node:tls';
 import type { Timer } from '#cluster/base/clock.js';
 import type { WireSender } from '../transaction/transaction-port.js';
 import type { SipFlow } from './sip-flow.js';
+import { isTlsHandshake } from './source-problems.js';
 import { StreamFramer, type FramedMessage } from './stream-framer.js';
 import { reasonOf, reportNotSent, type TransportContext } from './transport-context.js';
 import type { NotSentReason, RefusalReason } from './transport-port.js';
@@ -62,6 +63,7 @@ export class StreamConnection {
   #failure: NotSentReason | undefined;
   #error: Error | undefined;
   #isEnding = false;
+  #hasData = false;
   /** Timeout for connecting or, on an accepted connection, for the first message. */
   #openTimer: Timer | undefined;
   #messageTimer: Timer | undefined;
@@ -168,12 +170,19 @@ export class StreamConnection {
     const waiting = this.#waiting ?? [];
     this.#waiting = undefined;
     for (const { sender } of waiting) this.#report(sender, this.#failure, this.#error);
+    // Some phones check the certificate only after the handshake, and then close without an alert.
+    const isUnused = this.isAccepted && this.flow.protocol === 'tls' && !this.#hasData;
+    if (isUnused && this.#failure === undefined)
+      this.#context.problems.note(this.flow.remoteAddress, 'closedAfterHandshake');
     this.#onClosed(this);
     this.#resolveClosed();
   }
 
   #onData(chunk: Buffer): void {
     if (this.#isEnding) return;
+    if (!this.#hasData && isTlsHandshake(chunk))
+      this.#context.problems.note(this.flow.remoteAddress, 'tlsOnPlainPort');
+    this.#hasData = true;
     const { messages, pings, fault } = this.#framer.push(chunk);
     for (const message of messages) this.#receive(message);
     if (this.isClosed) return;

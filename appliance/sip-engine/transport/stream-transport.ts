@@ -159,6 +159,8 @@ export class StreamTransport {
     const refusal = this.#refusalOf(source, listen.localAddress);
     if (refusal !== undefined || remoteAddress === undefined || remotePort === undefined) {
       if (refusal !== undefined) this.#context.meter.refused(refusal);
+      if (refusal === 'tooManyOfSource' || refusal === 'tooManyConnections')
+        this.#context.problems.note(source, 'tooManyConnections');
       socket.destroy();
       return;
     }
@@ -170,7 +172,7 @@ export class StreamTransport {
     const flow: SipFlow = { isReliable: true, ...listen, remoteAddress: source, remotePort };
     if (listen.protocol !== 'tls') this.#addAccepted(flow, socket);
     else {
-      this.#acceptor?.accept(socket, (secure) => {
+      this.#acceptor?.accept(socket, source, (secure) => {
         this.#addAccepted(flow, secure);
       });
     }

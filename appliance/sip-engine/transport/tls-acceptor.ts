@@ -2,6 +2,7 @@
 import type { Socket } from 'node:net';
 import { createServer, type SecureContext, type Server, type TLSSocket } from 'node:tls';
 import { HandshakeAdmission } from './handshake-admission.js';
+import { diagnoseHandshake } from './source-problems.js';
 import { CLUSTER_NAME, findClusterContext, serverTlsOptions } from './tls-material.js';
 import type { TransportContext } from './transport-context.js';
 import type { TlsMaterial } from './transport-port.js';
@@ -23,6 +24,8 @@ export class TlsAcceptor {
   readonly #admission: HandshakeAdmission;
   /** Keyed by `pathOf`. */
   readonly #handshakes = new Map<string, Handshake>();
+  /** The remote address of each raw socket. */
+  readonly #sources = new WeakMap<Socket, string>();
   #cluster: SecureContext | undefined;
 
   constructor(context: TransportContext, material: TlsMaterial) {
@@ -39,7 +42,10 @@ export class TlsAcceptor {
     this.#server.on('secureConnection', (socket) => {
       this.#handshakes.get(pathOf(socket))?.onSecure(socket);
     });
-    this.#server.on('tlsClientError', (error) => {
+    this.#server.on('tlsClientError', (error, socket) => {
+      // A socket that the phone has closed no longer knows its addresses, so only its raw socket identifies it.
+      const source = this.#sources.get((socket as TLSSocket & { readonly _parent: Socket })._parent);
+      if (source !== undefined) context.problems.note(source, diagnoseHandshake(error));
       context.meter.refused('handshakeFailed');
       context.log.write('debug', { err: error }, 'SIP TLS handshake failed');
     });
@@ -57,9 +63,10 @@ export class TlsAcceptor {
   }
 
   /** @param socket A paused socket that already has an error listener. */
-  accept(socket: Socket, onSecure: (socket: TLSSocket) => void): void {
-    const { clock, limits, meter } = this.#context;
+  accept(socket: Socket, source: string, onSecure: (socket: TLSSocket) => void): void {
+    const { clock, limits, meter, problems } = this.#context;
     const path = pathOf(socket);
+    this.#sources.set(socket, source);
     const leave = this.#admission.enter(() => {
       this.#server.emit('connection', socket);
     });
@@ -70,6 +77,7 @@ export class TlsAcceptor {
     }
     const timer = clock.schedule(limits.handshakeMs, () => {
       meter.refused('handshakeTooSlow');
+      problems.note(source, 'handshakeAborted');
       socket.destroy();
     });
     const finish = (): void => {

@@ -4,6 +4,7 @@ import type { WireSender } from '../transaction/transaction-port.js';
 import type { LimitedLog } from '../observability/limited-log.js';
 import type { SipFlow } from './sip-flow.js';
 import type { SourceGuard } from './source-guard.js';
+import type { SourceProblems } from './source-problems.js';
 import type { TransportMeter } from './transport-meter.js';
 import {
   NotOwnerError,
@@ -22,6 +23,7 @@ export interface TransportContext {
   readonly interfaces: AddressGate;
   readonly guard: SourceGuard;
   readonly meter: TransportMeter;
+  readonly problems: SourceProblems;
   /** Delivers a message to the transport's user. Never throws. */
   readonly deliver: (bytes: Buffer, flow: SipFlow, problem?: string) => void;
 }

@@ -14,6 +14,7 @@ import { LimitedLog } from '../observability/limited-log.js';
 import { canonicalAddress, expandListens } from './listen-address.js';
 import type { SipFlow } from './sip-flow.js';
 import { SourceGuard } from './source-guard.js';
+import { SourceProblems } from './source-problems.js';
 import { StreamTransport } from './stream-transport.js';
 import { reportNotSent, type TransportContext } from './transport-context.js';
 import { TransportMeter } from './transport-meter.js';
@@ -41,13 +42,15 @@ export class TransportLayer implements Wire<SipFlow> {
     this.#options = options;
     const { clock, gate } = options;
     const limits = { ...TRANSPORT_LIMITS, ...options.limits };
+    const guard = new SourceGuard(clock, limits);
     this.#context = {
       clock,
       gate,
       limits,
       interfaces: new InterfaceGate({ clock, cacheMs: INTERFACES_MS }),
       log: new LimitedLog(options.log, clock),
-      guard: new SourceGuard(clock, limits),
+      guard,
+      problems: new SourceProblems(clock, (address) => guard.isTrusted(address)),
       meter: new TransportMeter(),
       deliver: (bytes, flow, problem) => {
         this.#afterOwnershipCheck(() => {
@@ -165,11 +168,18 @@ export class TransportLayer implements Wire<SipFlow> {
   /** @see SourceGuard.vouch */
   vouch(address: string): void {
     this.#context.guard.vouch(address);
+    this.problems.forget(address);
   }
 
   /** @see SourceGuard.penalise */
   penalise(address: string): void {
-    this.#context.guard.penalise(address);
+    const { guard } = this.#context;
+    guard.penalise(address);
+    if (guard.isPenalised(address)) this.problems.note(address, 'blocked');
+  }
+
+  get problems(): SourceProblems {
+    return this.#context.problems;
   }
 
   /** @see SourceGuard.takeFailures */

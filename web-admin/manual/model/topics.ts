@@ -183,7 +183,11 @@ const ALARMS: Readonly<Record<string, Guide>> = {
   ],
   'overloaded panelOverloaded': ['administrator/reference/failures', 'a-node-is-overloaded', '节点过载'],
   partnerApi: ['compliance/sharing', 'failures-and-limits', '故障与限制'],
-  phonesUnreachable: ['administrator/phones', 'a-phone-that-does-not-register', '话机无法注册'],
+  phonesUnreachable: [
+    'administrator/phones',
+    'a-phone-that-does-not-register-or-ring',
+    '话机无法注册或不振铃',
+  ],
   'reencryption rotation': ['administrator/stolen-node', 'rotate-the-site-keys', '轮换站点密钥'],
   'replica store': ['administrator/database'],
   retention: ['compliance/retention'],

@@ -33,7 +33,10 @@ const AUDIENCES: Readonly<Record<string, Audience>> = {
   phonesUnreachable: ['phones', OPERATORS_AND_SUPERVISORS],
   'allTrunksDown callersCannotGetThrough testCallFails trunkFull': ['trunks', OPERATORS_AND_SUPERVISORS],
   'trunk testsOverdue line calls.external calls.forwardLoops': ['trunks', OPERATOR_ROLES],
-  'audioBlocked phoneMedia mediaSource calls.devices trunkChangeUndone': ['phones', OPERATOR_ROLES],
+  'audioBlocked phoneMedia mediaSource calls.devices calls.phones trunkChangeUndone': [
+    'phones',
+    OPERATOR_ROLES,
+  ],
   routing: ['routing', OPERATOR_ROLES],
   'calls.ivr': ['flows', OPERATOR_ROLES],
   'calls.notice': ['prompts', OPERATOR_ROLES],

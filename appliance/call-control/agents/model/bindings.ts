@@ -14,8 +14,13 @@ export interface Binding {
   readonly source?: string;
   /** The transport of the REGISTER, if it was TCP or TLS. */
   readonly connection?: string;
-  /** The connection is gone and the phone does not accept a new one. */
+  /** The time of the last REGISTER. */
+  readonly registeredWallMs?: number;
+  readonly userAgent?: string;
+  /** The connection is gone and the phone does not accept a new one, or a UDP phone has stopped responding. */
   readonly isDisconnected?: boolean;
+  /** Whether a UDP phone has responded to OPTIONS since it started. Absent until that is known. */
+  readonly answersOptions?: boolean;
 }
 
 export interface RegistrarRules {
@@ -106,7 +111,8 @@ export function applyRegister(
     if (known !== undefined && isOld(known, request)) continue;
     const others = bindings.filter((one) => one !== known);
     const { uri, instance, regId } = contact;
-    const { sipCallId, cseq } = request;
+    const { sipCallId, cseq, userAgent } = request;
+    const answersOptions = known?.sipCallId === sipCallId ? known.answersOptions : undefined;
     const untilWallMs = nowWallMs + Math.min(asked, expiresSecondsMax) * 1000;
     const sinceWallMs = known?.sinceWallMs ?? nowWallMs;
     const { protocol, address: source } = request.source;
@@ -120,7 +126,10 @@ export function applyRegister(
       cseq,
       sinceWallMs,
       source,
+      registeredWallMs: nowWallMs,
       ...connection,
+      ...(userAgent !== undefined && { userAgent }),
+      ...(answersOptions !== undefined && { answersOptions }),
     };
     bindings = asked === 0 ? others : [...others, binding];
   }

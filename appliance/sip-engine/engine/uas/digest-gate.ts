@@ -26,10 +26,15 @@ export interface DigestGateOptions {
   /** Report failed and successful authentication to the transport guard. */
   readonly penalise: (address: string) => void;
   readonly vouch: (address: string) => void;
+  /** Reports a REGISTER in which neither the user name nor the authentication name is a phone's. */
+  readonly onUnknownUser: (address: string) => void;
 }
 
 /** Minimum size of the nonce key; see `DigestOptions`. */
 const KEY_BYTES_MIN = 32;
+
+/** A phone responds to a challenge within milliseconds. */
+const CHALLENGE_RESPONSE_MS = 5000;
 
 export type Credentials = ReadonlyMap<string, DigestSecrets>;
 
@@ -87,6 +92,11 @@ export function parseCredentials(file: string, load: () => unknown): Credentials
   }
 }
 
+/** Returns the user that a REGISTER registers. */
+function findAor({ to }: SipMessage): string | undefined {
+  return /^sips?:([^@]*)@/i.exec(to.uri)?.[1];
+}
+
 export class DigestGate {
   readonly #options: DigestGateOptions;
   readonly #methods: ReadonlySet<string>;
@@ -97,6 +107,8 @@ export class DigestGate {
   #isReplaced = false;
   /** Holds only configured users, so that a scanner cannot fill it. */
   readonly #refused = new Map<string, RefusedRegistration>();
+  /** The first challenge to which each configured user has not responded yet. */
+  readonly #challenged = new Map<string, RefusedRegistration>();
 
   /** @throws SIP_BAD_CREDENTIALS, SIP_BAD_KEY */
   constructor(options: DigestGateOptions) {
@@ -137,7 +149,16 @@ export class DigestGate {
 
   /** The last refused REGISTER of each user. */
   get refused(): ReadonlyMap<string, RefusedRegistration> {
-    return this.#refused;
+    const dueWallMs = this.#options.clock.wallMs() - CHALLENGE_RESPONSE_MS;
+    return new Map([
+      ...this.#refused,
+      ...[...this.#challenged].filter(([, { atWallMs }]) => atWallMs <= dueWallMs),
+    ]);
+  }
+
+  /** Records that an authenticated REGISTER was refused because another party has its Contact. */
+  noteForeignContact(user: string, address: string): void {
+    this.#refused.set(user, { reason: 'foreignContact', address, atWallMs: this.#options.clock.wallMs() });
   }
 
   isExempt(address: string): boolean {
@@ -165,14 +186,15 @@ export class DigestGate {
     if (port !== undefined && (this.#authenticator.findUser(headerValues) ?? port.user) !== port.user)
       return { status: 403, reason: reasonPhrase(403) };
     const verdict = this.#authenticator.verify({ method, headerValues });
+    if (method === 'REGISTER') this.#noteChallenge(request, source.remoteAddress, headerValues.length === 0);
     if (verdict.kind === 'accepted') {
       vouch(source.remoteAddress);
       return undefined;
     }
     metrics.countRefused(verdict.why);
-    if (verdict.isFailure) penalise(source.remoteAddress);
     if (method === 'REGISTER' && (verdict.kind === 'refused' || verdict.why === 'wrong-response'))
       this.#noteRefusal(request, source.remoteAddress, verdict.kind === 'refused');
+    if (verdict.isFailure) penalise(source.remoteAddress);
     if (verdict.kind === 'refused') return { status: verdict.status, reason: reasonPhrase(verdict.status) };
     const headers = this.#authenticator
       .challenges(verdict.stale)
@@ -193,12 +215,26 @@ export class DigestGate {
     );
   }
 
+  #noteChallenge(request: SipMessage, address: string, isChallenged: boolean): void {
+    const user = findAor(request);
+    if (user === undefined || !this.#credentials.has(user)) return;
+    if (!isChallenged) this.#challenged.delete(user);
+    else if (!this.#challenged.has(user))
+      this.#challenged.set(user, {
+        reason: 'noCredentials',
+        address,
+        atWallMs: this.#options.clock.wallMs(),
+      });
+  }
+
   /** A phone with a wrong login name is recognised by the address that it tries to register. */
   #noteRefusal(request: SipMessage, address: string, isMalformed: boolean): void {
     const login = this.#authenticator.findUser(request.headerAll('Authorization'));
-    const aor = /^sips?:([^@]*)@/i.exec(request.to.uri)?.[1];
-    const user = [login, aor].find((name) => name !== undefined && this.#credentials.has(name));
-    if (user === undefined) return;
+    const user = [login, findAor(request)].find((name) => name !== undefined && this.#credentials.has(name));
+    if (user === undefined) {
+      this.#options.onUnknownUser(address);
+      return;
+    }
     const reason = isMalformed ? 'digest' : user === login ? 'password' : 'loginName';
     this.#refused.set(user, { reason, address, atWallMs: this.#options.clock.wallMs() });
   }

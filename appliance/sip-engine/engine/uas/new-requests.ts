@@ -66,6 +66,8 @@ export interface Gatekeeper {
   readonly identify?: Identify | undefined;
   /** Whether a source address is exempt from authentication. Absent if all are. */
   readonly isCarrier?: ((address: string) => boolean) | undefined;
+  /** Reports that an authenticated user has tried to register another party's Contact. */
+  readonly onForeignContact?: ((user: string, address: string) => void) | undefined;
 }
 
 /**
@@ -280,6 +282,7 @@ export class NewRequests {
     if (routing?.kind === 'refuse') {
       this.#table.reject(request, routing.refusal);
     } else if (refusal !== undefined) {
+      if (request.user !== undefined) this.#gatekeeper.onForeignContact?.(request.user, request.meta.address);
       this.#table.reject(request, refusal);
     } else if (routing?.kind === 'proxy') {
       this.#onProxy?.(request, routing.plan);

@@ -23,6 +23,7 @@ export interface RequestGateParts {
   /** Reports a failed authentication to the transport guard. */
   readonly penalise: (address: string) => void;
   readonly vouch: (address: string) => void;
+  readonly onUnknownUser: (address: string) => void;
 }
 
 function refusal(status: number, reason?: string): RequestRouting {
@@ -87,11 +88,12 @@ export interface OpenedGate {
 
 /** @throws SIP_BAD_CREDENTIALS, SIP_BAD_KEY */
 export function openRequestGate(parts: RequestGateParts): OpenedGate {
-  const { config, control, clock, log, metrics, penalise, vouch } = parts;
+  const { config, control, clock, log, metrics, penalise, vouch, onUnknownUser } = parts;
   const { digest: digestConfig, requestHandlers } = config;
   const addressId = config.serviceAddresses[0]?.id ?? UNNAMED_ADDRESS;
   const digest =
-    digestConfig && new DigestGate({ digest: digestConfig, clock, addressId, metrics, penalise, vouch });
+    digestConfig &&
+    new DigestGate({ digest: digestConfig, clock, addressId, metrics, penalise, vouch, onUnknownUser });
   const routing =
     requestHandlers.length === 0
       ? undefined
@@ -105,5 +107,7 @@ export function openRequestGate(parts: RequestGateParts): OpenedGate {
   if (digest === undefined) return { gatekeeper: { gate } };
   const identify = (request: SipMessage, address: string): string | undefined =>
     digest.findUser(request, address);
-  return { gatekeeper: { gate, identify, isCarrier: digest.isExempt.bind(digest) }, digest };
+  const isCarrier = digest.isExempt.bind(digest);
+  const onForeignContact = digest.noteForeignContact.bind(digest);
+  return { gatekeeper: { gate, identify, isCarrier, onForeignContact }, digest };
 }

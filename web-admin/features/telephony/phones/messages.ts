@@ -66,9 +66,116 @@ export const messages = {
   'phone.allowExternalCalls': { en: 'May call external numbers', zh: '允许拨打外线' },
   'phone.registeredAt': { en: 'Registered at', zh: '注册节点' },
   'phone.notRegistered': { en: 'Not registered', zh: '未注册' },
-  'phone.lastRefused': {
-    en: 'Last refused {time}, from {address}',
-    zh: '最近一次注册被拒：{time}，来自 {address}',
+  'phone.lastRegistered': { en: 'last registered {time}', zh: '最近注册于 {time}' },
+  'phone.seenAt': { en: 'Node {nodes}', zh: '节点 {nodes}' },
+  'phone.seenFrom': { en: 'from {address}', zh: '来自 {address}' },
+  'phone.strangers': {
+    en: 'Unidentified devices that cannot register: {count}',
+    zh: '{count} 台未识别的设备无法注册',
+  },
+  'phoneSource.certificateUntrusted': {
+    en: 'The phone does not trust the SIP certificate: install its CA certificate on the phone',
+    zh: '话机不信任 SIP 证书：请在话机上安装其 CA 证书',
+  },
+  'phoneSource.certificateExpired': {
+    en: 'The phone says that the SIP certificate has expired: check the phone’s clock and the certificate’s dates',
+    zh: '话机认为 SIP 证书已过期：请检查话机时钟和证书有效期',
+  },
+  'phoneSource.certificateRejected': {
+    en: 'The phone rejects the SIP certificate: check its trusted CAs, its clock and the server name in the certificate',
+    zh: '话机拒绝 SIP 证书：请检查话机信任的 CA、话机时钟和证书中的服务器名称',
+  },
+  'phoneSource.tlsVersion': {
+    en: 'The phone’s TLS is too old: enable TLS 1.2, or update the firmware',
+    zh: '话机的 TLS 版本过低：请启用 TLS 1.2 或升级固件',
+  },
+  'phoneSource.tlsCipher': {
+    en: 'No common TLS cipher: restore the phone’s default ciphers, or update the firmware',
+    zh: '没有共同的 TLS 加密套件：请恢复话机的默认套件或升级固件',
+  },
+  'phoneSource.notTls': {
+    en: 'Unencrypted SIP on the TLS port: set the phone’s transport to TLS',
+    zh: '向 TLS 端口发送了未加密的 SIP：请将话机的传输协议设为 TLS',
+  },
+  'phoneSource.tlsOnPlainPort': {
+    en: 'TLS on the unencrypted port: enter the TLS port, by default 5061, on the phone',
+    zh: '向未加密端口发起了 TLS：请在话机上填写 TLS 端口（默认 5061）',
+  },
+  'phoneSource.handshakeAborted': {
+    en: 'The TLS handshake broke off: check the phone’s trusted CAs, and any firewall in between',
+    zh: 'TLS 握手中断：请检查话机信任的 CA 和中间的防火墙',
+  },
+  'phoneSource.closedAfterHandshake': {
+    en: 'The phone sent nothing after the TLS handshake: check its trusted CAs and the server name in the certificate',
+    zh: 'TLS 握手后话机未发送任何消息：请检查话机信任的 CA 和证书中的服务器名称',
+  },
+  'phoneSource.unknownUser': {
+    en: 'Unknown user name: enter a phone’s SIP user and password',
+    zh: '用户名不存在：请填写某部话机的 SIP 用户名和密码',
+  },
+  'phoneSource.blocked': {
+    en: 'Blocked for a minute after many failed logins: correct the user name and password',
+    zh: '多次认证失败，已封禁一分钟：请更正用户名和密码',
+  },
+  'phoneSource.tooManyConnections': {
+    en: 'Too many open connections: restart the device, or the router that it shares with others',
+    zh: '打开的连接过多：请重启该设备或其共用的路由器',
+  },
+  'phoneState.neverSeen': {
+    en: 'No request of this phone has arrived: check its power, network, server address and port',
+    zh: '未收到该话机的任何请求：请检查电源、网络、服务器地址和端口',
+  },
+  'phoneState.ended': {
+    en: 'The phone has stopped registering: check its power and network',
+    zh: '话机已停止注册：请检查电源和网络',
+  },
+  'phoneState.disconnected': {
+    en: 'The phone’s connection is gone: check its power and network',
+    zh: '话机的连接已断开：请检查电源和网络',
+  },
+  'phoneState.silent': {
+    en: 'The phone has stopped responding: check its power and network',
+    zh: '话机已无响应：请检查电源和网络',
+  },
+  'phoneState.unconfirmed': {
+    en: 'The phone does not respond to OPTIONS and may not ring: check firewalls and its SIP source filter',
+    zh: '话机不响应 OPTIONS，可能无法振铃：请检查防火墙和话机的 SIP 来源过滤',
+  },
+  'phoneState.cutOff': {
+    en: 'Does not ring for calls at this node, which has no link to its partner’s SIP engine',
+    zh: '该节点与对端的 SIP 引擎之间没有链路，其来电无法使此话机振铃',
+  },
+  'phoneState.notInService': {
+    en: 'Not registered at a node that is taking calls: check the phone’s servers',
+    zh: '未在正在接听来电的节点注册：请检查话机的服务器设置',
+  },
+  'phoneCall.forwarded': {
+    en: 'Its last call was forwarded: switch off call forwarding on the phone',
+    zh: '最近一次来电被前转：请关闭话机的呼叫前转',
+  },
+  'phoneCall.encryption': {
+    en: 'Its last call had no common codec or encryption: enable PCMA, and SRTP as shown in this list',
+    zh: '最近一次来电的编解码或加密方式不兼容：请启用 PCMA，并按本列表设置 SRTP',
+  },
+  'phoneCall.unreached': {
+    en: 'Its last call did not reach it: check its network and any firewall in between',
+    zh: '最近一次来电未到达话机：请检查网络和中间的防火墙',
+  },
+  'phoneCall.wrongUser': {
+    en: 'It rejected its last call as not meant for it: check its user name, and switch off the authentication of incoming calls',
+    zh: '话机以账号不符拒绝了最近一次来电：请检查用户名，并关闭来电认证',
+  },
+  'phoneCall.declined': {
+    en: 'It refused its last call without ringing: switch off Do Not Disturb, and put the handset down',
+    zh: '话机未振铃即拒绝了最近一次来电：请关闭免打扰并挂好听筒',
+  },
+  'phoneRefusal.noCredentials': {
+    en: 'No response to the password challenge: enter the password on the phone',
+    zh: '未响应密码认证：请在话机上填写密码',
+  },
+  'phoneRefusal.foreignContact': {
+    en: 'Its contact address belongs to another phone or a trunk: check the phone’s IP address and NAT settings',
+    zh: '其联系地址属于其他话机或中继：请检查话机的 IP 地址和 NAT 设置',
   },
   'phoneRefusal.password': {
     en: 'Wrong password: enter it on the phone again',
@@ -281,6 +388,14 @@ export const messages = {
   'alarm.audioBlocked.next': {
     en: 'If the addresses are the hospital’s or its carrier’s, admit them under Phones. If a phone’s address is unknown, give that phone a new password and tell the security administrator.',
     zh: '如地址属于本院或运营商，请在“话机”页放行。如话机的地址来源不明，请更换该话机的密码并通知安全管理员。',
+  },
+  'alarm.calls.phonesCutOff': {
+    en: 'Some phones do not ring for calls at node {node}',
+    zh: '部分话机不会为节点 {node} 的来电振铃',
+  },
+  'alarm.calls.phonesCutOff.next': {
+    en: 'They are registered only at its partner. Finish the upgrade, or allow the port of the SIP engine link (7448) between the nodes.',
+    zh: '这些话机只在对端注册。请完成升级，或在两个节点之间放行 SIP 引擎链路的端口（7448）。',
   },
   'alarm.calls.devicesNotApplied': {
     en: 'Node {node} does not use the latest phones and trunks',

@@ -5,7 +5,6 @@ import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { isOperatingError, OperatingError } from '#cluster/base/errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
-import { REFUSAL_REASONS } from '#cluster/contracts/sip-engine.js';
 import {
   DeviceOptionsSchema,
   PhoneInputSchema,
@@ -39,6 +38,7 @@ import {
   NumberTrial,
   phoneParams,
 } from './schemas.js';
+import { DeviceStatuses } from './status-schemas.js';
 import { watchUndoneChanges } from './undone-change.js';
 
 const trunkParams = Type.Object({ id: text(64, requestHints.trunk.en) }, strict);
@@ -50,12 +50,6 @@ const MediaAdmission = Type.Object({
   setting: Type.Enum(['phoneNetworks', 'unpinnedNetworks', 'mediaNetworks']),
   network: Type.String(),
   parties: Type.Array(Type.String(), { description: 'Extensions, or trunk IDs for `mediaNetworks`.' }),
-});
-
-const RefusedRegistration = Type.Object({
-  reason: Type.Enum(REFUSAL_REASONS),
-  address: Type.String(),
-  atWallMs: Type.Number(),
 });
 
 function withPhone({ phones: [phone], ...applied }: Changed): Applied & Credentials {
@@ -108,19 +102,9 @@ export const routes = {
   }),
   'GET /api/devices/status': route({
     summary:
-      "Get each reachable node's version, contacts and last refused registration by seat, and calls by trunk",
+      "Get each reachable node's version, its phones' registrations and faults by seat, and its calls by trunk",
     access: DEVICE_READERS,
-    response: frozen(
-      Type.Array(
-        Type.Object({
-          node: Type.String(),
-          version: nullable(Type.Integer()),
-          contacts: Type.Record(Type.String(), Type.Array(Type.String())),
-          channels: Type.Record(Type.String(), Type.Integer()),
-          refusals: Type.Optional(Type.Record(Type.String(), RefusedRegistration)),
-        }),
-      ),
-    ),
+    response: DeviceStatuses,
     handle: ({ parts }) =>
       askAll(parts, async (node) => [{ ...(await askNode(parts, node, 'calls', 'deviceStatus')), node }]),
   }),

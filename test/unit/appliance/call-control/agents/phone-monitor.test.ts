@@ -23,16 +23,19 @@ function open(probeStatus: number) {
   const clock = new FakeClock();
   const [a, b] = [new FakeCallNode('a', clock), new FakeCallNode('b', clock)];
   a.connect(b);
-  void new PhoneMonitor({
+  const engine = { probeStatus, isUp: true, open: [] as string[] };
+  const monitor = new PhoneMonitor({
     seats: a.control.seats,
-    connectedContacts: () => Promise.resolve([]),
-    signalling: { probe: () => Promise.resolve({ status: probeStatus, isUntrusted: false }) },
+    partner: a.control.partner,
+    connectedContacts: () => (engine.isUp ? Promise.resolve(engine.open) : Promise.reject(new Error('down'))),
+    signalling: { probe: () => Promise.resolve({ status: engine.probeStatus, isUntrusted: false }) },
     clock,
     log: openLog({ name: 'test', level: 'silent' }),
-  }).start();
+  });
+  void monitor.start();
   const isReachable = (node = a): boolean | undefined =>
     node.control.seats.list().find(({ extension }) => extension === '8005')?.isReachable;
-  return { clock, a, b, isReachable };
+  return { clock, a, b, engine, monitor, isReachable };
 }
 
 spec('a phone without a connection', (it) => {
@@ -77,5 +80,75 @@ spec('a phone without a connection', (it) => {
     );
     await clock.advance(60_000);
     assert.ok(isReachable());
+  });
+});
+
+spec('a TLS phone that is registered only at the partner', (it) => {
+  it('is unreachable while the partner is, unless the engines are still linked', async () => {
+    for (const isLinked of [false, true]) {
+      const { clock, a, b, engine, isReachable } = open(503);
+      engine.open = isLinked ? [URI] : [];
+      register(b, 'tls');
+      await clock.advance(10);
+      a.disconnect();
+      await clock.advance(600);
+      assert.is(isReachable(), isLinked);
+    }
+  });
+
+  it("is reported as cut off after 15 s without the engines' link, and still takes the partner's calls", async () => {
+    const { clock, b, engine, monitor, isReachable } = open(503);
+    register(b, 'tls');
+    await clock.advance(14_000);
+    assert.equal(monitor.cutOffSeatIds, []);
+    await clock.advance(2000);
+    assert.equal([monitor.cutOffSeatIds, isReachable()], [['seat-8005'], true]);
+    engine.open = [URI];
+    await clock.advance(600);
+    assert.equal(monitor.cutOffSeatIds, []);
+  });
+});
+
+spec('a UDP phone', (it) => {
+  /** Returns when the phone has responded to its first probe. The next is due in 30 s. */
+  async function openConfirmed() {
+    const site = open(200);
+    register(site.a, 'udp');
+    await site.clock.advance(31_000);
+    site.engine.probeStatus = 408;
+    return site;
+  }
+
+  it('is unreachable on both nodes when it stops responding, and reachable when it responds again', async () => {
+    const { clock, b, engine, isReachable } = await openConfirmed();
+    await clock.advance(31_000);
+    assert.equal([isReachable(), isReachable(b)], [false, false]);
+    engine.probeStatus = 405;
+    await clock.advance(11_000);
+    assert.equal([isReachable(), isReachable(b)], [true, true]);
+  });
+
+  it('stays reachable after a single missed probe', async () => {
+    const { clock, engine, isReachable } = await openConfirmed();
+    await clock.advance(30_200);
+    engine.probeStatus = 200;
+    assert.ok(isReachable());
+    await clock.advance(1000);
+    assert.ok(isReachable());
+  });
+
+  it('is not blamed while the SIP engine is down', async () => {
+    const { clock, engine, isReachable } = await openConfirmed();
+    engine.isUp = false;
+    await clock.advance(40_000);
+    assert.ok(isReachable());
+  });
+
+  it('keeps getting calls if it has never responded to OPTIONS', async () => {
+    const { clock, a, isReachable } = open(408);
+    register(a, 'udp');
+    await clock.advance(70_000);
+    assert.ok(isReachable());
+    assert.is(a.control.seats.ownBindingsOf('seat-8005')[0]?.answersOptions, false);
   });
 });

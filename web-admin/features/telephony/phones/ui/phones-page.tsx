@@ -1,5 +1,5 @@
 /** The phones page: each phone's registration and device, provisioning, and the version history. */
-import { Badge, Tabs, Tag, Tooltip } from 'antd';
+import { Badge, Tabs, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useRoute } from 'wouter';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
@@ -17,6 +17,7 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { PhoneCheckButton } from '../../phone-check/ui/phone-check-dialog.tsx';
 import type { Credentials, DeviceRequest, DevicesView } from '../schemas.ts';
+import type { PhoneVerdict } from '../model/judge-phone.ts';
 import { VENDORS } from '../model/vendors.ts';
 import { BlockedAudioNotice } from './blocked-audio.tsx';
 import { CredentialsDialog } from './credentials-dialog.tsx';
@@ -24,9 +25,10 @@ import { PhoneImport } from './device-import.tsx';
 import { History } from './history.tsx';
 import { OpenQuestions, OptionsButton } from './options-form.tsx';
 import { PhoneForm } from './phone-form.tsx';
+import { PhoneStatus, Strangers, usePhoneVerdicts } from './phone-status.tsx';
 import { Provisioning, useDeviceRequests } from './provisioning.tsx';
 import { useBulkActions } from './use-bulk-actions.tsx';
-import { useDevices, useDeviceStatus, useShowAnswers, type Phone } from './use-devices.ts';
+import { useDevices, useShowAnswers, type Phone } from './use-devices.ts';
 
 function Actions({ phone, edit }: { readonly phone: Phone; readonly edit: () => void }): ReactNode {
   const t = useTexts();
@@ -100,7 +102,8 @@ function SeatState({ seatId }: { readonly seatId: string }): ReactNode {
   return useLivePart(({ snapshot }) => {
     const seat = snapshot?.seats.find((one) => one.seatId === seatId);
     if (seat === undefined) return '';
-    const { agentId, state, node } = seat;
+    const { agentId, isReachable, node } = seat;
+    const state = isReachable ? seat.state : 'unreachable';
     return [agentId && agent(agentId), codeText(t, 'seatState', state), node?.toUpperCase()]
       .filter(Boolean)
       .join(' · ');
@@ -126,6 +129,7 @@ function OneSided(): ReactNode {
 interface PhoneTableProps {
   readonly phones: readonly Phone[];
   readonly requests: readonly DeviceRequest[];
+  readonly verdicts: ReadonlyMap<string, PhoneVerdict>;
   /** Undefined if the user may not make changes. */
   readonly edit: ((phone: Phone) => void) | undefined;
 }
@@ -135,33 +139,12 @@ function useLinkedExtension(): string {
   return useRoute('/phones/:extension')[1]?.extension ?? '';
 }
 
-function PhoneTable({ phones, requests, edit }: PhoneTableProps): ReactNode {
-  const { t, department, dateTime } = useTranslator();
-  const { data: nodes } = useDeviceStatus();
+function PhoneTable({ phones, requests, verdicts, edit }: PhoneTableProps): ReactNode {
+  const { t, department } = useTranslator();
   const { refresh } = useSite();
   const { refetch } = useDevices();
   const actions = useBulkActions();
   const linked = useLinkedExtension();
-  const registrationOf = ({ id }: Phone): ReactNode => {
-    const registered = nodes?.filter(({ contacts }) => (contacts[id] ?? []).length > 0);
-    if (registered?.length === 0) return <Tag color="red">{t('phone.notRegistered')}</Tag>;
-    return registered?.map(({ node, contacts }) => (
-      <Tooltip key={node} title={contacts[id]?.join(' ')}>
-        <Tag color="green">{node.toUpperCase()}</Tag>{' '}
-      </Tooltip>
-    ));
-  };
-  const refusalOf = ({ id }: Phone): ReactNode => {
-    const refusals = nodes?.flatMap((node) => node.refusals?.[id] ?? []) ?? [];
-    const [last] = refusals.sort((a, b) => b.atWallMs - a.atWallMs);
-    if (last === undefined) return null;
-    return (
-      <div className="hint">
-        <div>{t('phone.lastRefused', { time: dateTime(last.atWallMs), address: last.address })}</div>
-        {t(`phoneRefusal.${last.reason}`)}
-      </div>
-    );
-  };
   return (
     <BulkTable<Phone>
       rows={[...phones].sort((a, b) => a.extension.localeCompare(b.extension, 'en', { numeric: true }))}
@@ -189,12 +172,9 @@ function PhoneTable({ phones, requests, edit }: PhoneTableProps): ReactNode {
             <div className="hint">{departments.map(department).join(' · ')}</div>
           </>
         )),
-        column(t('phone.registeredAt'), (phone) => (
-          <>
-            {registrationOf(phone)}
-            {refusalOf(phone)}
-          </>
-        )),
+        column(t('phone.registeredAt'), ({ id }) => <PhoneStatus seatId={id} verdict={verdicts.get(id)} />, {
+          width: '34%',
+        }),
         column(t('common.agent'), ({ id }) => <SeatState seatId={id} />),
         column(t('phone.encryption'), ({ media }) => t(`phoneMedia.${media}`)),
         column(t('phone.device'), (phone) => <Device phone={phone} requests={requests} />),
@@ -220,6 +200,7 @@ function Phones({ devices }: { readonly devices: DevicesView }): ReactNode {
   const [form, setForm] = useState<{ readonly phone?: Phone; readonly mac?: string }>();
   const linked = useLinkedExtension();
   const { phones } = devices;
+  const { verdicts, strangers } = usePhoneVerdicts(phones, requests.data ?? []);
   const waiting = requests.data?.filter(({ state }) => state === 'waiting').length ?? 0;
   const edit = (phone: Phone): void => {
     setForm({ phone });
@@ -243,6 +224,7 @@ function Phones({ devices }: { readonly devices: DevicesView }): ReactNode {
   return (
     <>
       <BlockedAudioNotice />
+      <Strangers causes={strangers} />
       <OneSided />
       {mayChange ? <OpenQuestions devices={devices} /> : null}
       {mayChange ? buttons : null}
@@ -256,6 +238,7 @@ function Phones({ devices }: { readonly devices: DevicesView }): ReactNode {
               <PhoneTable
                 phones={phones}
                 requests={requests.data ?? []}
+                verdicts={verdicts}
                 edit={mayChange ? edit : undefined}
               />
             ),

@@ -57,16 +57,19 @@ function gateWith(t: TestContext, credentials: string) {
     exemptSources: ['10.9.0.0/16'],
   };
   const heard: string[] = [];
+  const clock = new FakeClock();
+  const unknown: string[] = [];
   const open = () =>
     new DigestGate({
       digest,
-      clock: new FakeClock(),
+      clock,
+      onUnknownUser: (address) => unknown.push(address),
       addressId: 'A',
       metrics: { countRefused: () => undefined },
       penalise: (address) => heard.push(`failed ${address}`),
       vouch: (address) => heard.push(`proved ${address}`),
     });
-  return { credentialsFile, keyFile, open, heard };
+  return { credentialsFile, keyFile, open, heard, clock, unknown };
 }
 
 /** Answers the challenge as a phone would and returns whether the gate accepted the request. */
@@ -105,6 +108,26 @@ spec('digest gate', (it) => {
     const scanned = gateWith(t, users(['104', 'right'])).open();
     isLetIn(scanned, 'admin', 'admin');
     assert.is(scanned.refused.size, 0);
+  });
+
+  it('reports the address of a device whose names are both unknown', (t) => {
+    const { open, unknown } = gateWith(t, users(['104', 'right']));
+    isLetIn(open(), 'admin', 'admin');
+    assert.equal(unknown, [PHONE]);
+  });
+
+  it('reports a phone that has not responded to the challenge for 5 s, until it does', async (t) => {
+    const { open, clock } = gateWith(t, users(['103', 'right']));
+    const gate = open();
+    const reasonAfter = async (ms: number) => {
+      gate.check(requestOf(), flowFrom(PHONE));
+      await clock.advance(ms);
+      return gate.refused.get('103')?.reason;
+    };
+    assert.equal([await reasonAfter(4000), await reasonAfter(1000)], [undefined, 'noCredentials']);
+    isLetIn(gate, '103', 'right');
+    await clock.advance(5000);
+    assert.is(gate.refused.size, 0);
   });
 
   it("authenticates a phone on a trunk's gateway, and nothing else from there", (t) => {
