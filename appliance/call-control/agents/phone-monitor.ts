@@ -110,8 +110,10 @@ export class PhoneMonitor {
       binding.connection !== undefined && open.has(binding.uri);
     for (const phone of phones.filter(isOpen)) seats.registrar.setHealth(phone, { isDisconnected: false });
     // A UDP phone has just shown by its REGISTER that it is there.
-    const dueMsOf = ({ binding }: RegisteredPhone): number =>
-      this.#dueMs.getOrInsert(binding, binding.connection === undefined ? nowMs + intervalOf(binding) : 0);
+    for (const { binding } of phones)
+      if (binding.connection === undefined && !this.#dueMs.has(binding))
+        this.#dueMs.set(binding, nowMs + intervalOf(binding));
+    const dueMsOf = ({ binding }: RegisteredPhone): number => this.#dueMs.get(binding) ?? 0;
     const due = phones.filter((phone) => !isOpen(phone) && dueMsOf(phone) <= nowMs);
     const isLoggedOut = ({ entry }: RegisteredPhone): number => Number(entry.state.name === 'loggedOut');
     due.sort((a, b) => dueMsOf(a) - dueMsOf(b) || isLoggedOut(a) - isLoggedOut(b));

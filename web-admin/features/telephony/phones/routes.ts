@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
-import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { frozen, strict, text } from '#appliance/business/base/schemas.js';
 import { isOperatingError, OperatingError } from '#cluster/base/errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import {
