@@ -1,9 +1,10 @@
 /** The task list after the loss of a node, a promotion, a failback and a restore, with the real merge and the real backup. */
 import type { TaskList, TaskView } from '#appliance/business/patients/tasks/schemas.js';
 import { FakeClock } from '#cluster/base/clock.js';
-import { MINUTE_MS } from '#cluster/base/durations.js';
+import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { HELD_KINDS, HOLD_UNFINISHED, planHeldDecision } from '#cluster/dr/held-work.js';
 import { salvageRecords } from '#cluster/dr/salvage.js';
+import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { backUp, openBareNode } from '#test/support/backup/restore-site.js';
 import { resetStore } from '#test/support/business/business-node.js';
@@ -11,7 +12,7 @@ import { CampaignScene } from '#test/support/business/campaign-scene.js';
 import { prepareScreenPop } from '#test/support/panel/screen-pop-site.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { copyTables } from '#test/support/store/copy-tables.js';
-import { openRqlitedStore } from '#test/support/store/test-store.js';
+import { openMemoryStore, openRqlitedStore } from '#test/support/store/test-store.js';
 import { planMessage, planMissedCall } from '#test/support/tickets/plan-calls.js';
 import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 
@@ -156,5 +157,37 @@ spec('tasks in a recovery', { deadlineMs: 120_000 }, (it, before) => {
       'missedCall.waiting open',
     ]);
     await handle(colleague, 'voicemail.held');
+  });
+});
+
+spec('tasks after an upgrade from 1.4', { deadlineMs: 60_000 }, (it) => {
+  it('include every caller whom 1.4 listed as missed, and those whom a node of 1.4 misses afterwards', async (t) => {
+    const store = openMemoryStore(t);
+    const options = { nowWallMs: NOW, deadlineMs: DEADLINE_MS };
+    await applyMigrations(store, {
+      ...options,
+      migrations: MIGRATIONS.filter(({ version }) => version <= 78),
+    });
+    await store.execute(
+      [
+        planMissedCall({ ...callerOf('tooOld', 1), wallMs: NOW - 7 * DAY_MS }),
+        planMissedCall({ ...callerOf('oldest', 2), wallMs: NOW - 7 * DAY_MS + 1 }),
+        missed('reached', 3),
+        planMissedCall({ ...callerOf('answered', 3), wallMs: NOW - 1, answeredWallMs: NOW }),
+        missed('dismissed', 4),
+        ["INSERT INTO call_steps VALUES ('dismissed', 0, ?, 'missedCallDismissed', '', '{}')", NOW],
+        missed('taken', 5),
+        ["INSERT INTO task_claims VALUES ('call taken', 'colleague', 'taken', ?)", NOW],
+      ],
+      DEADLINE_MS,
+    );
+    await applyMigrations(store, options);
+    await store.execute([missed('during', 6)], DEADLINE_MS);
+    const [user] = await openAgents(t, store);
+    assert.equal(await list(user), [
+      'missedCall.oldest open',
+      'missedCall.taken taken',
+      'missedCall.during open',
+    ]);
   });
 });

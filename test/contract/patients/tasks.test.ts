@@ -399,6 +399,26 @@ spec('the task list', { deadlineMs: 60_000 }, (it, before) => {
     assert.is((await read({})).open, 4435);
   });
 
+  it("passes over any number of a colleague's tickets and of unanswered callers", async (t) => {
+    const { panel, agent } = await open(t, planMissedCall({ ...LI, wallMs: NOW - 1 }));
+    const [user] = [await agent(), await agent()];
+    const assignee = panel.identity.options.cache.accounts.at(-1)!.accountId;
+    await execute(
+      ...Array.from({ length: 150 }, (_, at): Statement[] => [
+        planTicket({ ticketId: `t${String(at)}`, createdWallMs: NOW - DAY_MS, assignee }),
+        planMissedCall({
+          callId: `c${String(at)}`,
+          number: String(13_500_000_000 + at),
+          wallMs: NOW - DAY_MS,
+        }),
+        ["INSERT INTO task_claims VALUES (?, ?, 'noAnswer', ?)", `call c${String(at)}`, assignee, NOW - 1],
+      ]).flat(),
+    );
+    const { total, open: waiting } = await user<TaskList>('GET', 'tasks');
+    assert.equal([total, waiting, await take(user)], [301, 1, 'missedCall.li']);
+    assert.is((await list(user))[0], 'missedCall.li mine');
+  });
+
   it('counts 600 messages and 1,100 tickets, and takes the newest of each by its ID', async (t) => {
     const callers = Array.from({ length: 600 }, (_, at) => ({
       callId: `m${String(at)}`,

@@ -14,15 +14,20 @@ import type { TaskFilter, TaskList } from './schemas.js';
 import type { ListedPart, TaskPart, TaskReader, TaskSources } from './task-source.js';
 
 export interface Selection extends TaskFilter {
-  /** Selects the tasks that have a part with one of these keys. */
+  /** Selects the tasks that have a part with one of these keys, instead of a page. */
   readonly keys?: readonly string[];
   /** Selects the tasks that Next may give to the user. */
   readonly isOpen?: true;
+  /** Without it, the totals of the result are empty, which saves a third of the query's time. */
+  readonly needsTotals?: true;
 }
+
+type RowId = readonly [kind: string, id: string];
+type ListedTask = Task<ListedPart>;
 
 export interface FoundTasks extends Omit<TaskList, 'tasks'> {
   /** The user's own task comes first, whatever the selection. */
-  readonly tasks: readonly Task<ListedPart>[];
+  readonly tasks: readonly ListedTask[];
 }
 
 const CATEGORY_RANK = `CASE category ${CATEGORIES.map((name, rank) => `WHEN '${name}' THEN ${String(rank)}`).join(' ')} END`;
@@ -31,7 +36,7 @@ const CATEGORY_RANK = `CASE category ${CATEGORIES.map((name, rank) => `WHEN '${n
  * `part` has a row for each open part. `grouped` adds the name of its task: a plain request for a call joins a message or
  * another such request with the same hash and department. `task` has a row for each of these names.
  */
-const selectTasks = (parts: string, condition: string) =>
+const withTasks = (parts: string, condition: string): string =>
   `WITH viewer (id, claimed_since) AS (VALUES (?, ?)),
   part (kind, id, cause, party, department, category, is_urgent, wall_ms, renewed_wall_ms, assignee, is_blocked, due)
     AS MATERIALIZED (${parts}),
@@ -41,19 +46,22 @@ const selectTasks = (parts: string, condition: string) =>
       USING (party, department)),
   task AS MATERIALIZED (SELECT task, substr(MIN(${CATEGORY_RANK} || kind), 2) AS kind, MAX(due) AS due,
       MAX(is_urgent) AS is_urgent, MIN(category = 'routine') AS is_routine, MIN(grouped.wall_ms) AS wall_ms,
-      MAX(state IS 'taken' AND account = viewer.id) AS is_mine,
       NOT MAX(is_blocked OR state IS 'taken' OR IFNULL(assignee IN ${LISTED}, 0))
         AND MAX(state IS NULL OR claim.wall_ms < renewed_wall_ms OR (state = 'returned' AND account <> viewer.id)) AS is_open
     FROM grouped CROSS JOIN viewer LEFT JOIN task_claims claim ON claim.cause = grouped.cause AND claim.wall_ms > claimed_since
     GROUP BY task),
-  matching AS MATERIALIZED (SELECT * FROM task WHERE ${condition}),
-  selected AS MATERIALIZED (SELECT kind, id, cause, party FROM grouped WHERE task IN (SELECT task FROM task WHERE is_mine
-    UNION ALL SELECT * FROM (SELECT task FROM matching ORDER BY is_mine DESC, is_urgent DESC, is_routine, wall_ms, task LIMIT ? OFFSET ?)))
-  SELECT (SELECT COUNT(*) FROM matching) AS total, (SELECT TOTAL(due) FROM task WHERE is_open) AS open,
-    (SELECT json_group_object(kind, due) FROM (SELECT kind, SUM(due) AS due FROM task GROUP BY kind)) AS counts,
-    (SELECT json_group_array(kind || '.' || id) FROM selected) AS selected,
-    (SELECT json_group_array(json_array(kind, id)) FROM part WHERE cause IN (SELECT cause FROM selected
-      UNION ALL SELECT cause FROM part WHERE party IN (SELECT party FROM selected))) AS related`;
+  matching AS NOT MATERIALIZED (SELECT * FROM task WHERE ${condition})`;
+
+const IS_OWN = `cause IN (SELECT cause FROM task_claims, viewer WHERE account = viewer.id AND state = 'taken' AND wall_ms > claimed_since)`;
+/** SQLite computes only the tables that a query uses, so this one groups nothing. */
+const BY_KEYS = `SELECT kind, id, cause, party FROM part WHERE ${IS_OWN} OR kind || '.' || id IN ${LISTED}`;
+const PAGE = `SELECT kind, id, cause, party FROM grouped WHERE ${IS_OWN}
+  OR task IN (SELECT task FROM matching ORDER BY is_urgent DESC, is_routine, wall_ms, task LIMIT ? OFFSET ?)`;
+const ROWS = `(SELECT json_group_array(kind || '.' || id) FROM selected) AS selected,
+  (SELECT json_group_array(json_array(kind, id)) FROM part WHERE cause IN (SELECT cause FROM selected
+    UNION ALL SELECT cause FROM part WHERE party IN (SELECT party FROM selected))) AS related`;
+const TOTALS = `(SELECT COUNT(*) FROM matching) AS total, (SELECT TOTAL(due) FROM task WHERE is_open) AS open,
+  (SELECT json_group_object(kind, due) FROM (SELECT kind, SUM(due) AS due FROM task GROUP BY kind)) AS counts`;
 
 export function withKeys(source: string, parts: readonly TaskPart[]): ListedPart[] {
   return parts.map(({ kind = source, ...part }) => ({ ...part, kind, key: `${kind}.${part.id}` }));
@@ -81,13 +89,12 @@ function selectLoaded({ context }: TaskReader, parts: readonly ListedPart[]): St
 
 function conditionsOf(
   { context }: TaskReader,
-  { keys, source, department, number, isOpen }: Selection,
+  { source, department, number, isOpen }: Selection,
 ): Statement[] {
   const hasPart = (condition: string): string => `task IN (SELECT task FROM grouped WHERE ${condition})`;
   const conditions: Statement[] = [[isOpen ? 'is_open' : 'true']];
   if (source !== undefined) conditions.push(['kind = ?', source]);
   if (department !== undefined) conditions.push([hasPart('department = ?'), department]);
-  if (keys !== undefined) conditions.push([hasPart(`kind || '.' || id IN ${LISTED}`), JSON.stringify(keys)]);
   if (number !== undefined)
     conditions.push([hasPart(`party IN ${LISTED}`), JSON.stringify(partyHashes(context.dataKey, number))]);
   return conditions;
@@ -114,66 +121,88 @@ function planQuery(
       ? accountId
       : [],
   );
+  const { keys, limit = -1, offset = 0, needsTotals } = selection;
+  const [selected, ...selectedValues]: Statement = keys
+    ? [BY_KEYS, JSON.stringify(keys)]
+    : [PAGE, limit, offset];
+  const tables = withTasks(
+    parts.map(([sql]) => sql).join(' UNION ALL '),
+    conditions.map(([sql]) => sql).join(' AND '),
+  );
   return [
-    selectTasks(parts.map(([sql]) => sql).join(' UNION ALL '), conditions.map(([sql]) => sql).join(' AND ')),
+    `${tables}, selected AS MATERIALIZED (${selected}) SELECT ${needsTotals ? `${ROWS}, ${TOTALS}` : ROWS}`,
     account.accountId,
     nowOf(context.clock) - CLAIM_MS,
     ...parts.flatMap(([, ...values]) => values),
     JSON.stringify(colleagues),
     ...conditions.flatMap(([, ...values]) => values),
-    selection.limit ?? -1,
-    selection.offset ?? 0,
+    ...selectedValues,
   ];
 }
 
-/** A source that fails is named in `failed`, and hides no other. */
+/**
+ * Loads these rows, or without them the parts of the sources that have no `select`.
+ * @param failed Receives the kind of a source that cannot be read. Such a source hides no other.
+ */
+async function loadParts(
+  sources: TaskSources,
+  reader: TaskReader,
+  failed: string[],
+  rows?: readonly RowId[],
+): Promise<ListedPart[]> {
+  const lists = Object.entries(sources).map(async ([kind, { select, list }]) => {
+    const ids = (rows ?? []).flatMap(([source, id]) => (source === kind ? id : []));
+    if (select === undefined ? rows !== undefined : ids.length === 0) return [];
+    try {
+      return withKeys(kind, await list(reader, ids));
+    } catch (error) {
+      reader.context.log.warn({ err: error, kind }, 'cannot read a source of the task list');
+      failed.push(kind);
+      return [];
+    }
+  });
+  return (await Promise.all(lists)).flat();
+}
+
+async function mergeWithClaims(
+  { context, account }: TaskReader,
+  parts: readonly ListedPart[],
+): Promise<readonly ListedTask[]> {
+  const causes = parts.flatMap(({ cause }) => cause ?? []);
+  return mergeTasks(parts, await readClaims(context, causes), {
+    accountId: account.accountId,
+    nowWallMs: nowOf(context.clock),
+    identify: (number) => identityOfNumber(context.directory(), number),
+  });
+}
+
 export async function readTasks(
   sources: TaskSources,
   reader: TaskReader,
   selection: Selection,
 ): Promise<FoundTasks> {
-  const { context, account } = reader;
   const failed: string[] = [];
-  const load = async (kind: string, ids: readonly string[]): Promise<ListedPart[]> => {
-    try {
-      return withKeys(kind, (await sources[kind]?.list(reader, ids)) ?? []);
-    } catch (error) {
-      context.log.warn({ err: error, kind }, 'cannot read a source of the task list');
-      failed.push(kind);
-      return [];
-    }
-  };
-  const { stored = [], live = [] } = Object.groupBy(Object.keys(sources), (kind) =>
-    sources[kind]?.select ? 'stored' : 'live',
-  );
-  const liveParts = (await Promise.all(live.map((kind) => load(kind, [])))).flat();
-  const [row = {}] = await context.store.readLatest(planQuery(sources, reader, liveParts, selection));
-  const related = JSON.parse(String(row['related'])) as [kind: string, id: string][];
-  const storedParts = await Promise.all(
-    stored.map(async (kind) => {
-      const ids = related.flatMap(([source, id]) => (source === kind ? id : []));
-      return ids.length === 0 ? [] : load(kind, ids);
-    }),
-  );
-  const parts = [...storedParts.flat(), ...liveParts];
-  const tasks = mergeTasks(
-    parts,
-    await readClaims(
-      context,
-      parts.flatMap(({ cause }) => cause ?? []),
-    ),
-    {
-      accountId: account.accountId,
-      nowWallMs: nowOf(context.clock),
-      identify: (number) => identityOfNumber(context.directory(), number),
-    },
-  );
+  const live = await loadParts(sources, reader, failed);
+  const [row = {}] = await reader.context.store.readLatest(planQuery(sources, reader, live, selection));
+  const stored = await loadParts(sources, reader, failed, JSON.parse(String(row['related'])) as RowId[]);
+  const tasks = await mergeWithClaims(reader, [...stored, ...live]);
   const selected = new Set(JSON.parse(String(row['selected'])) as string[]);
   return {
     tasks: tasks.filter((task) => task.state === 'mine' || task.parts.some(({ key }) => selected.has(key))),
-    total: Number(row['total']),
-    open: Number(row['open']),
-    counts: JSON.parse(String(row['counts'])) as TaskList['counts'],
+    total: Number(row['total'] ?? 0),
+    open: Number(row['open'] ?? 0),
+    counts: JSON.parse(String(row['counts'] ?? '{}')) as TaskList['counts'],
     failed,
   };
+}
+
+/** Loads a task again after its reservation. @returns The user's own task, unless the work has ended meanwhile. */
+export async function findOwnTask(
+  sources: TaskSources,
+  reader: TaskReader,
+  reserved: ListedTask,
+): Promise<ListedTask | undefined> {
+  const rows = reserved.parts.map(({ kind, id }): RowId => [kind, id]);
+  const parts = await Promise.all([loadParts(sources, reader, [], rows), loadParts(sources, reader, [])]);
+  return (await mergeWithClaims(reader, parts.flat())).find(({ state }) => state === 'mine');
 }

@@ -9,7 +9,7 @@ import { claimFirst, dropClaims } from './claims.js';
 import { taskErrors } from './errors.js';
 import { addAttempt, readAttempts } from './history.js';
 import { CLAIM_MS, mayDismiss, mayOffer, mayTake, type Task } from './model/merge-tasks.js';
-import { readTasks, withKeys, type Selection } from './read-tasks.js';
+import { findOwnTask, readTasks, withKeys, type Selection } from './read-tasks.js';
 import type { TaskFilter, TaskList, TaskView } from './schemas.js';
 import type { ListedPart, Report, TaskReader, TaskSources } from './task-source.js';
 
@@ -47,7 +47,10 @@ export class Tasks {
 
   async list(filter: TaskFilter): Promise<TaskList> {
     const { number } = filter;
-    const { tasks, ...totals } = await readTasks(this.#sources, this.#reader, filter);
+    const { tasks, ...totals } = await readTasks(this.#sources, this.#reader, {
+      ...filter,
+      needsTotals: true,
+    });
     // Different numbers can have the same hash.
     const matches = ({ state, parts }: ListedTask): boolean =>
       number === undefined ||
@@ -113,7 +116,7 @@ export class Tasks {
       tried.add(task.parts[0].key);
       if (!(await this.#reserveClaimed(task))) continue;
       // A colleague may have taken and finished the task since the list was read.
-      const [own] = await this.#read({ limit: 0 });
+      const own = await findOwnTask(this.#sources, this.#reader, task);
       if (own !== undefined) {
         context.audit(account.accountId, 'taskTaken', own.parts[0].key, 'done', {});
         return answer(own);

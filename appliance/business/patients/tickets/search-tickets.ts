@@ -149,7 +149,7 @@ export async function listTicketsToCall(
 ) {
   const rows = await store.readLatest([
     `SELECT *, ${NEXT_DEPARTMENT} AS next_department /* string */, ${CATEGORY} AS category /* 'request' | 'routine' */
-      FROM tickets WHERE ticket_id IN ${LISTED}`,
+      FROM tickets WHERE ticket_id IN ${LISTED} AND +status <> 'closed'`,
     JSON.stringify(ticketIds),
   ]);
   return rows.map((row) => {
