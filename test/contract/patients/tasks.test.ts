@@ -419,6 +419,14 @@ spec('the task list', { deadlineMs: 60_000 }, (it, before) => {
     assert.is((await list(user))[0], 'missedCall.li mine');
   });
 
+  it('gives out the ticket of an assignee who has moved to another department', async (t) => {
+    const { panel, agent } = await open(t);
+    const [user] = [await agent(), await agent('pharmacy')];
+    const assignee = panel.identity.options.cache.accounts.at(-1)!.accountId;
+    await execute(planTicket({ ticketId: 'left', createdWallMs: NOW - 1, assignee }));
+    assert.is(await take(user), 'ticket.left');
+  });
+
   it('counts 600 messages and 1,100 tickets, and takes the newest of each by its ID', async (t) => {
     const callers = Array.from({ length: 600 }, (_, at) => ({
       callId: `m${String(at)}`,

@@ -7,7 +7,7 @@ import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import { identityOfNumber } from '../../base/model/directory-lookups.js';
-import { AGENT_ROLES } from '../../base/model/roles.js';
+import { AGENT_ROLES, callerScopeOf } from '../../base/model/roles.js';
 import { readClaims } from './claims.js';
 import { CATEGORIES, CLAIM_MS, mergeTasks, type Task } from './model/merge-tasks.js';
 import type { TaskFilter, TaskList } from './schemas.js';
@@ -38,6 +38,7 @@ const CATEGORY_RANK = `CASE category ${CATEGORIES.map((name, rank) => `WHEN '${n
  */
 const withTasks = (parts: string, condition: string): string =>
   `WITH viewer (id, claimed_since) AS (VALUES (?, ?)),
+  colleague AS MATERIALIZED ${LISTED},
   part (kind, id, cause, party, department, category, is_urgent, wall_ms, renewed_wall_ms, assignee, is_blocked, due)
     AS MATERIALIZED (${parts}),
   grouped AS MATERIALIZED (SELECT part.*,
@@ -46,7 +47,7 @@ const withTasks = (parts: string, condition: string): string =>
       USING (party, department)),
   task AS MATERIALIZED (SELECT task, substr(MIN(${CATEGORY_RANK} || kind), 2) AS kind, MAX(due) AS due,
       MAX(is_urgent) AS is_urgent, MIN(category = 'routine') AS is_routine, MIN(grouped.wall_ms) AS wall_ms,
-      NOT MAX(is_blocked OR state IS 'taken' OR IFNULL(assignee IN ${LISTED}, 0))
+      NOT MAX(is_blocked OR state IS 'taken' OR (assignee IS NOT NULL AND (assignee IN colleague OR assignee || ' ' || department IN colleague)))
         AND MAX(state IS NULL OR claim.wall_ms < renewed_wall_ms OR (state = 'returned' AND account <> viewer.id)) AS is_open
     FROM grouped CROSS JOIN viewer LEFT JOIN task_claims claim ON claim.cause = grouped.cause AND claim.wall_ms > claimed_since
     GROUP BY task),
@@ -100,6 +101,22 @@ function conditionsOf(
   return conditions;
 }
 
+/**
+ * Lists the colleagues whose assigned tasks the user cannot take. An assignee who has left the hospital or the department does not count.
+ * @returns An account ID for a colleague in all departments, and otherwise the ID with each department, separated by a space.
+ */
+function listColleagues({ context, account }: TaskReader): string[] {
+  return context.accounts.accounts.flatMap((colleague) => {
+    const { accountId, isDisabled, roles } = colleague;
+    if (accountId === account.accountId || isDisabled || !AGENT_ROLES.some((role) => roles.includes(role)))
+      return [];
+    const scope = callerScopeOf(colleague);
+    return scope.kind === 'all'
+      ? accountId
+      : [...scope.ids].map((department) => `${accountId} ${department}`);
+  });
+}
+
 /** @param loaded The parts of the sources that have no `select`. */
 function planQuery(
   sources: TaskSources,
@@ -115,12 +132,6 @@ function planQuery(
   });
   const parts = [...stored, selectLoaded(reader, loaded)];
   const conditions = conditionsOf(reader, selection);
-  // An assignment to someone who has left, or who takes no calls, keeps the task from no one.
-  const colleagues = context.accounts.accounts.flatMap(({ accountId, isDisabled, roles }) =>
-    accountId !== account.accountId && !isDisabled && AGENT_ROLES.some((role) => roles.includes(role))
-      ? accountId
-      : [],
-  );
   const { keys, limit = -1, offset = 0, needsTotals } = selection;
   const [selected, ...selectedValues]: Statement = keys
     ? [BY_KEYS, JSON.stringify(keys)]
@@ -133,8 +144,8 @@ function planQuery(
     `${tables}, selected AS MATERIALIZED (${selected}) SELECT ${needsTotals ? `${ROWS}, ${TOTALS}` : ROWS}`,
     account.accountId,
     nowOf(context.clock) - CLAIM_MS,
+    JSON.stringify(listColleagues(reader)),
     ...parts.flatMap(([, ...values]) => values),
-    JSON.stringify(colleagues),
     ...conditions.flatMap(([, ...values]) => values),
     ...selectedValues,
   ];
