@@ -34,3 +34,13 @@ export function seenFrom(flow: SipFlow, localAddress: string): SipFlow {
     ? edge
     : { ...edge, localAddress, edgeAddress: edge.localAddress };
 }
+
+/** Whether `flow` is a later connection than `former` between the same two addresses, with the same protocol. */
+export function replacesConnection(flow: SipFlow, former: SipFlow): boolean {
+  return (
+    flow.protocol === former.protocol &&
+    atEdge(flow).localAddress === atEdge(former).localAddress &&
+    flow.remoteAddress === former.remoteAddress &&
+    (flow.connectionId ?? 0) > (former.connectionId ?? Infinity)
+  );
+}

@@ -7,7 +7,7 @@ import type { Dialog } from '../../dialog/dialog.js';
 import { canonicalText } from '../../message/canonical-text.js';
 import type { SipMessage } from '../../message/sip-message.js';
 import { ignoringSyntax } from '../../message/sip-syntax-error.js';
-import type { SipFlow } from '../../transport/sip-flow.js';
+import { replacesConnection, type SipFlow } from '../../transport/sip-flow.js';
 import { Deadline } from '../../transaction/deadline.js';
 import { AdoptionQueue } from '../takeover/adoption-queue.js';
 import { decideRejection, type Rejection } from '../uas/decide-rejection.js';
@@ -111,11 +111,12 @@ export class DialogRequests {
   }
 
   /**
-   * Switches the dialog to the phone's new connection if the old one has closed. It is the only way to reach the phone
-   * (RFC 5626 5.3).
+   * Switches the dialog to the phone's new connection if the old one has closed or been replaced. It is the only way to
+   * reach the phone (RFC 5626 5.3).
    */
   #learnConnection(dialog: Dialog, flow: SipFlow): void {
-    if (flow.connectionId === undefined || this.#context.routes.isAlive(dialog.flow)) return;
+    if (flow.connectionId === undefined) return;
+    if (this.#context.routes.isAlive(dialog.flow) && !replacesConnection(flow, dialog.flow)) return;
     dialog.flow = flow;
     dialog.pending.route = undefined;
     this.#keeper.publish(dialog);

@@ -1,6 +1,6 @@
 /** Finds the flow to the remote party of a dialog. */
 import type { Dialog } from '../../dialog/dialog.js';
-import type { SipFlow } from '../../transport/sip-flow.js';
+import { replacesConnection, type SipFlow } from '../../transport/sip-flow.js';
 import type { EngineContext } from '../engine-context.js';
 
 /**
@@ -31,6 +31,8 @@ export class DialogRoutes {
   findFlow(dialog: Dialog): SipFlow | undefined | Promise<SipFlow | undefined> {
     const { routes } = this.#context;
     const { nextHop } = dialog.planRoute();
+    const current = this.#findNewerConnection(dialog, nextHop);
+    if (current !== undefined) return current;
     const { route } = dialog.pending;
     if (route?.nextHop === nextHop && routes.isAlive(route.flow)) return route.flow;
     // A phone behind NAT or on a connection is reached over its incoming flow while that flow is open.
@@ -48,6 +50,13 @@ export class DialogRoutes {
     if (flow.connectionId === undefined) return undefined;
     const found = this.#resolveFlow(dialog, dialog.planRoute().nextHop);
     return found instanceof Promise || found?.connectionId === flow.connectionId ? undefined : found;
+  }
+
+  /** A phone that has registered again no longer reads its old connection, although that may still look open here. */
+  #findNewerConnection({ flow, routeSet }: Dialog, nextHop: string): SipFlow | undefined {
+    if (flow.connectionId === undefined || routeSet.length > 0) return undefined;
+    const registered = this.#context.routes.findReconnected(nextHop, flow.localAddress);
+    return registered !== undefined && replacesConnection(registered, flow) ? registered : undefined;
   }
 
   #resolveFlow(

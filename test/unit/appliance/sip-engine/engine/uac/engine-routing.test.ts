@@ -461,6 +461,15 @@ spec('phone registered over TCP', (it) => {
     assert.is(lastSent(bench).flow.connectionId, 8);
   });
 
+  it('receives in-dialog requests on the connection of its newest registration while the old one looks open', () => {
+    const { bench, app, contact, dialogId } = inCall();
+    const again = bench.phone('tina', 80, { protocol: 'tcp', connectionId: 8, remotePort: 42_000 });
+    again.call().request('REGISTER', { contact, headers: { Expires: '300' } });
+    app.answer('REGISTER', 200, { Contact: `${contact};expires=300` });
+    app.requestInDialog(dialogId, 'INFO');
+    assert.is(lastSent(bench).flow.connectionId, 8);
+  });
+
   it('receives the BYE on its next connection if it has none when the call ends', async () => {
     const { bench, app, phone, contact, dialogId } = inCall();
     bench.connections.delete(7);
