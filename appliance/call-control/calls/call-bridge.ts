@@ -2,7 +2,7 @@
 import { isOperatingError } from '#cluster/base/errors.js';
 import { withOfferedEvents, withOneCodec } from '../media/sdp/codecs.js';
 import { isHold } from '../media/sdp/direction.js';
-import { profileOf } from '../media/sdp/srtp.js';
+import { findKeyInUse, profileOf } from '../media/sdp/srtp.js';
 import type { MediaProfile } from '../ports/media-port.js';
 import type { EarlyMedia } from '../ports/signalling-port.js';
 import { AcceptancePrompt } from './acceptance-prompt.js';
@@ -246,10 +246,10 @@ export class CallBridge {
     return offered;
   }
 
-  #offerFromCaller(legId: string, profile: MediaProfile): Promise<string> {
+  #offerFromCaller(legId: string, profile: MediaProfile, srtpKey?: string): Promise<string> {
     const { caller } = this.#call.state();
     const [own, sdp] = [this.#call.mediaLeg(caller.legId), this.#call.agreed(caller)];
-    return this.#call.offerInOrder(() => this.#options.media.offerFrom(own, sdp, legId, profile));
+    return this.#call.offerInOrder(() => this.#options.media.offerFrom(own, sdp, legId, profile, srtpKey));
   }
 
   /**
@@ -327,8 +327,6 @@ export class CallBridge {
       const isUnmetered = isDirectMedia && !this.#unaccepted.has(legId);
       this.#call.apply({ kind: 'joined', legId, sdp, ...(isUnmetered && { isUnmetered }) });
       if (!isDirectMedia) this.#recovery.checkPort(answer);
-      // The other party may have been given the SRTP key that the caller has since replaced (trap G).
-      if (this.#hasCallerUpdated && isSrtp(caller)) this.#recovery.restoreBridge();
       this.#hasCallerUpdated = false;
     } catch (error) {
       this.#call.log.error({ err: error, leg: legId }, 'failed to bridge the legs');
@@ -337,12 +335,13 @@ export class CallBridge {
   }
 
   /**
-   * Offers this call's media to a party whose media is in another session.
+   * Offers this call's media to a party whose media is in another session. The party keeps its SRTP key.
    * @returns The party's answer.
    */
   async #inviteIntoSession(legId: string): Promise<string> {
-    const { joining } = this.#call.state();
-    const offer = await this.#offerFromCaller(legId, profileOf(joining?.leg.sdp ?? ''));
+    const theirs = this.#call.state().joining?.leg.sdp ?? '';
+    const srtpKey = findKeyInUse(theirs, this.#options.signalling.lastSentSdp(legId));
+    const offer = await this.#offerFromCaller(legId, profileOf(theirs), srtpKey);
     return this.#recovery.reinvite(legId, offer, JOIN_TRIES);
   }
 

@@ -10,7 +10,7 @@ import type { RtpEndpoint } from '../ports/tap-port.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';
 import type { MediaRecovery } from './media-recovery.js';
-import { connectedLegs, srtpLegTags } from './model/call-media.js';
+import { connectedLegs, srtpGapMsMax, srtpLegTags } from './model/call-media.js';
 import type { MixingState } from './model/call-types.js';
 
 export interface MixingRequest {
@@ -28,8 +28,6 @@ export interface CallMixing {
 }
 
 const RETRY_MS = 1000;
-/** A phone that has not heard an SRTP stream for 11 minutes misjudges its rollover counter (RFC 3711 3.3.1). */
-const SRTP_GAP_MS_MAX = 300_000;
 
 export class MediaMixing implements CallMixing {
   readonly #call: CallContext;
@@ -149,7 +147,7 @@ export class MediaMixing implements CallMixing {
     if (failure === undefined) {
       this.#call.apply({ kind: 'mixingChanged', mixing: undefined });
       const call = this.#call.state();
-      const isLongGap = clock.wallMs() - sinceWallMs > SRTP_GAP_MS_MAX;
+      const isLongGap = clock.wallMs() - sinceWallMs > srtpGapMsMax(call);
       if (isLongGap && connectedLegs(call).length > 0 && srtpLegTags(call).length > 0)
         this.#recovery.rebuild();
     } else {

@@ -149,8 +149,8 @@ export class CallSession {
       this.#options.signalling.notifyReferral(legId, status);
     },
     unblockMedia: () => void this.#logOnError(() => this.#player.unblock()),
-    restoreBridge: () => {
-      this.#recovery.restoreBridge();
+    restoreBridge: ({ returnedLegId }) => {
+      this.#recovery.restoreBridge(returnedLegId);
     },
     rebuildMedia: () => {
       this.#recovery.rebuild();

@@ -2,18 +2,26 @@
  * Changes the media of an established call: answers and sends re-INVITEs, rebuilds a session that rtpengine has lost,
  * and renews SRTP keys.
  */
+import type { Timer } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { mediaErrors } from '../media/errors.js';
 import { answerSameMedia } from '../media/sdp/answers.js';
 import { codecOf, offerOwnEventType, withOfferedEvents, withoutEvents } from '../media/sdp/codecs.js';
-import { needsConversion } from '../media/sdp/conversion.js';
 import { isHold } from '../media/sdp/direction.js';
 import { isAtOtherPort } from '../media/sdp/endpoint.js';
-import { isSameKey, isSrtpPassthrough, profileOf } from '../media/sdp/srtp.js';
+import { isSameKey, profileOf } from '../media/sdp/srtp.js';
 import type { JoinedLeg, MediaLeg } from '../ports/media-port.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';
-import { connectedLegs, isCallerWaiting, isSrtp, isTwoWayAudio, srtpLegTags } from './model/call-media.js';
+import {
+  connectedLegs,
+  isCallerWaiting,
+  isSrtp,
+  isSrtpPaused,
+  isTwoWayAudio,
+  srtpGapMsMax,
+  srtpLegTags,
+} from './model/call-media.js';
 import type { CallState, Leg } from './model/call-types.js';
 import type { PromptPlayer } from './prompt-player.js';
 
@@ -52,8 +60,12 @@ export class MediaRecovery {
   #renewals = 0;
   /** Legs whose rtpengine media has changed and that have not accepted the re-INVITE yet. */
   readonly #reinvitePending = new Set<string>();
+  /** Legs that are back from a consultation and still have its port. */
+  readonly #returnedLegIds = new Set<string>();
   /** The new media call ID of a pending SRTP rekey. */
   #pendingRekeyId: string | undefined;
+  /** Runs while `isSrtpPaused`. */
+  #pauseTimer: Timer | undefined;
   /** Ends the wait for the last re-INVITE on each leg, keyed by leg ID. */
   readonly #abandon = new Map<string, () => void>();
 
@@ -121,8 +133,8 @@ export class MediaRecovery {
   }
 
   /**
-   * Describes the peer for `renew`. If the parties use each other's SRTP keys, a new key is sent to the peer; rtpengine
-   * handles all other changes itself.
+   * Describes the peer for `renew`. The peer gets a re-INVITE only if it has returned from a consultation, or if
+   * rtpengine no longer has its SRTP key.
    */
   #asJoined(party: Leg): JoinedLeg {
     const { legId, sdp } = party;
@@ -130,9 +142,10 @@ export class MediaRecovery {
     const agreed = this.#call.agreed(party);
     const answerTo = async (offer: string): Promise<string> => {
       const lastSdp = signalling.lastSentSdp(legId);
-      if (lastSdp === undefined || isSameKey(sdp, lastSdp, offer)) return agreed;
+      const hasReturned = this.#returnedLegIds.delete(legId);
+      if (!hasReturned && (lastSdp === undefined || isSameKey(sdp, lastSdp, offer))) return agreed;
       const reinvite = this.reinvite(legId, offer, 0).catch((error: unknown) => {
-        this.#call.log.warn({ err: error, leg: legId }, 'the other party did not accept the new SRTP key');
+        this.#call.log.warn({ err: error, leg: legId }, 'the other party did not accept its new media');
       });
       // Limit the wait, because the offering party and all rtpengine commands of this call are blocked meanwhile.
       const answered = await Promise.race([reinvite, clock.sleep(REINVITE_TIMEOUT_MS)]);
@@ -154,7 +167,8 @@ export class MediaRecovery {
   }
 
   /** Restores the bridge between the two parties once earlier renewals have finished. */
-  restoreBridge(): void {
+  restoreBridge(returnedLegId?: string): void {
+    if (returnedLegId !== undefined) this.#returnedLegIds.add(returnedLegId);
     void this.#renew(() => this.#restoreBridge());
   }
 
@@ -209,6 +223,20 @@ export class MediaRecovery {
   update(state: CallState): void {
     this.#abandon.get(state.silentLegId ?? '')?.();
     if (this.#pendingRekeyId !== undefined && isTwoWayAudio(state)) this.#rekeyLater(this.#pendingRekeyId);
+    this.#watchPause(state);
+  }
+
+  /** Renews the keys during a hold or a consultation that is too long for the SRTP counters. */
+  #watchPause(state: CallState): void {
+    if (!isSrtpPaused(state)) {
+      this.#pauseTimer?.cancel();
+      this.#pauseTimer = undefined;
+      return;
+    }
+    this.#pauseTimer ??= this.#options.clock.schedule(srtpGapMsMax(state), () => {
+      this.#pauseTimer = undefined;
+      this.rebuild();
+    });
   }
 
   /**
@@ -395,7 +423,7 @@ export class MediaRecovery {
 
   /**
    * Renews the SRTP keys after a restart of rtpengine or call control, or after a takeover with a stale replica
-   * (srtp-counter-sync.ts; continuity rule 17). One party is rekeyed, or both if rtpengine has a separate key with each.
+   * (srtp-counter-sync.ts; continuity rule 17). Each party that uses SRTP is rekeyed.
    * This needs a new rtpengine session, because keys and counters restart only with new ports (RFC 4568 7.1.4). A held
    * or queued call keeps its music and is rekeyed once two parties are talking. A phone whose connection was lost with
    * the node is retried until it reconnects. Never rejects.
@@ -434,14 +462,7 @@ export class MediaRecovery {
 
   /** Returns the operation that renews the keys that rtpengine holds; undefined if it holds none. */
   #planRekey(rekeyId: string, caller: Leg, other: Leg): (() => Promise<void>) | undefined {
-    if (isSrtp(caller) && isSrtp(other)) {
-      const lastSdp = this.#options.signalling.lastSentSdp(caller.legId) ?? other.sdp;
-      // If the parties use each other's keys, rtpengine keeps no counters unless it converts their packets.
-      return isSrtpPassthrough(lastSdp, other.sdp) &&
-        !needsConversion(this.#call.agreed(caller), this.#call.agreed(other))
-        ? undefined
-        : () => this.#rekeyBoth(rekeyId, caller, other);
-    }
+    if (isSrtp(caller) && isSrtp(other)) return () => this.#rekeyBoth(rekeyId, caller, other);
     if (isSrtp(caller)) return () => this.#rekeyOne(rekeyId, caller, other);
     return isSrtp(other) ? () => this.#rekeyOne(rekeyId, other, caller) : undefined;
   }

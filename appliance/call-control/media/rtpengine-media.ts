@@ -37,8 +37,14 @@ import {
 import { needsConversion, planConversionOffers, withTypesOf } from './sdp/conversion.js';
 import { forRelay, withSendRecv } from './sdp/direction.js';
 import { endpointOf, findEndpoint, withDiscardPort } from './sdp/endpoint.js';
-import { PLACEHOLDER_OFFER, placeholderAnswer, receiverAnswer } from './sdp/placeholders.js';
-import { profileOf } from './sdp/srtp.js';
+import {
+  PLACEHOLDER_OFFER,
+  placeholderAnswer,
+  placeholderOfferWith,
+  receiverAnswer,
+} from './sdp/placeholders.js';
+import { profileOf, withKeyFor } from './sdp/srtp.js';
+import { RtpengineKeys, type Dialogue } from './rtpengine-keys.js';
 import { RtpengineTaps } from './rtpengine-taps.js';
 import { ToneListener } from './tone-listener.js';
 import { readSessions, type RelaySessions } from './model/relay-sessions.js';
@@ -84,7 +90,7 @@ const PINNED_FLAGS_12 = [...LEARNING_FLAGS, 'endpoint-learning-off'] as const;
 const CONVERSION_FLAGS = ['inject-DTMF'] as const;
 
 /** An offer or answer command. */
-interface Negotiation {
+interface Negotiation extends Dialogue {
   readonly sdp: string;
   /** In addition to the flags for source pinning. */
   readonly flags?: readonly string[];
@@ -92,9 +98,9 @@ interface Negotiation {
 }
 
 /**
- * `pad` adds the base64 "=" padding to keys of 38 and 44 bytes. Without it a strict phone (baresip 1.0.0) reads 42 of
- * 44 bytes and cannot decrypt. The other flags remove ciphers from rtpengine's offers, which would otherwise include
- * some that do not encrypt; `only-...` is ignored (facts section 7).
+ * `pad` adds the base64 "=" padding to keys, in offers and in answers. Without it baresip 1.0.0 and Linphone 5.1 lose a
+ * key's last bytes and cannot decrypt. The other flags remove ciphers from rtpengine's offers, which would otherwise
+ * include some that do not encrypt; `only-...` is ignored.
  */
 const SDES = [
   'pad',
@@ -107,6 +113,8 @@ const SDES = [
 const TRANSPORTS: Readonly<Record<MediaProfile, string>> = { rtp: 'RTP/AVP', srtp: 'RTP/SAVP' };
 /** Tag of the placeholder peer of a leg that has no real one. */
 const PLACEHOLDER_TAG = 'nobody';
+/** Prefix of the tags of the placeholders through which SRTP keys are set. */
+const KEY_TAG = 'keys';
 /** Tag of a placeholder subscriber. Unsubscribing a real party's tag would cut off its audio. */
 const DUMMY_SUBSCRIBER_TAG = 'bystander';
 /** In -dBm0. rtpengine 10.5.3 has no usable default. */
@@ -117,12 +125,23 @@ const CLI_TIMEOUT_MS = 1500;
 const LIST_MAX = 20_000;
 
 function securityOf(profile: MediaProfile): object {
-  return profile === 'srtp' ? { DTLS: 'off', SDES } : {};
+  return profile === 'srtp' ? { DTLS: 'off' } : {};
 }
 
 function rankOf({ isEmergency, isReplacement }: MediaLeg): Rank {
   if (isEmergency === true) return 'emergency';
   return isReplacement === true ? 'silentCall' : 'ordinary';
+}
+
+/**
+ * Names the two parties of an offer or answer. Without the peer's tag and branch, rtpengine would mistake the leg's
+ * previous peer for the new one, and give the new one its SRTP key (docs/developer/media-relay.md, trap S).
+ */
+function dialogueOf(
+  { mediaCallId, legTag }: MediaLeg,
+  peerTag: string,
+): Dialogue & Readonly<Record<string, unknown>> {
+  return { ...COMMON, 'call-id': mediaCallId, 'from-tag': legTag, 'to-tag': peerTag, 'via-branch': peerTag };
 }
 
 function sdpOf(answer: NgAnswer): string {
@@ -135,6 +154,7 @@ export class RtpengineMedia implements MediaPort {
   readonly #options: RtpengineMediaOptions;
   readonly #ng: NgPool;
   readonly #tones: ToneListener;
+  readonly #keys = new RtpengineKeys((leg, sdp) => this.#exchangeKeys(leg, sdp));
   readonly #open = new Set<string>();
   /** Calls whose first offer is still pending. They are not lost if missing from rtpengine's list. */
   readonly #opening = new Set<string>();
@@ -155,6 +175,7 @@ export class RtpengineMedia implements MediaPort {
       clock,
       log,
       onReachable: (isReachable) => {
+        this.#keys.forgetAll();
         onEvent({ kind: 'reachable', isReachable });
         // After a restart rtpengine may have lost all its calls.
         if (isReachable) void this.#findReturned(this.#hasBeenReachable);
@@ -237,6 +258,7 @@ export class RtpengineMedia implements MediaPort {
     const { readReplica, log } = this.#options;
     this.#open.delete(mediaCallId);
     this.#tones.forget(mediaCallId);
+    this.#keys.forget(mediaCallId);
     try {
       await this.#ng.send('delete', { 'call-id': mediaCallId }).catch((error: unknown) => {
         // MEDIA_REFUSED means that rtpengine has already deleted the call.
@@ -279,14 +301,14 @@ export class RtpengineMedia implements MediaPort {
   }
 
   async openAlone(leg: MediaLeg, sdp: string): Promise<string> {
-    const { mediaCallId, legTag } = leg;
-    const own = await this.#chooseCodec(leg, sdp);
+    const { mediaCallId } = leg;
+    const own = await this.#prepareOffer(leg, sdp);
     // One placeholder per codec: a placeholder that has made an offer, or was restored with rtpengine, accepts only its
     // previous codec (measured).
     const placeholderTag = `${PLACEHOLDER_TAG}-${codecOf(own) ?? ''}`;
     // Use a separate branch; otherwise a party that the call is being offered to would lose its offered SRTP keys
     // (measured).
-    const call = { ...COMMON, 'call-id': mediaCallId, 'from-tag': legTag, 'via-branch': placeholderTag };
+    const call = dialogueOf(leg, placeholderTag);
     const toRtp = {
       ...call,
       // From the service address, the SDP would name the public address instead of the source of the packets.
@@ -307,65 +329,55 @@ export class RtpengineMedia implements MediaPort {
     const answered = isListenedTo
       ? withSendRecv(receiverAnswer(offer, this.#tones.endpoint))
       : placeholderAnswer(offer);
-    const answer = await this.#negotiate(
-      'answer',
-      { ...call, 'to-tag': placeholderTag, sdp: answered },
-      rankOf(leg),
-    );
-    return completeAnswer(sdpOf(answer), sdp);
+    const answer = await this.#negotiate('answer', { ...call, sdp: answered }, rankOf(leg));
+    return completeAnswer(answer, sdp);
   }
 
-  async offerAlone(leg: MediaLeg, profile: MediaProfile): Promise<string> {
-    const { mediaCallId, legTag } = leg;
+  async offerAlone(leg: MediaLeg, profile: MediaProfile, srtpKey?: string): Promise<string> {
+    const { legTag } = leg;
     const offer = {
-      ...COMMON,
+      ...dialogueOf({ ...leg, legTag: PLACEHOLDER_TAG }, legTag),
       ...this.#interfaceOptions(leg),
       ...securityOf(profile),
-      'call-id': mediaCallId,
-      'from-tag': PLACEHOLDER_TAG,
-      'via-branch': legTag,
       sdp: PLACEHOLDER_OFFER,
       'transport-protocol': TRANSPORTS[profile],
       codec: { transcode: [...this.#codecs, 'telephone-event'] },
     };
-    return this.#offer(mediaCallId, offer, rankOf(leg));
+    return this.#offerTo(leg, offer, srtpKey);
   }
 
   async answerAlone(leg: MediaLeg, sdp: string): Promise<void> {
-    const { mediaCallId, legTag } = leg;
-    const call = { ...COMMON, 'call-id': mediaCallId, 'from-tag': PLACEHOLDER_TAG };
-    const answer = { ...call, 'to-tag': legTag, 'via-branch': legTag, sdp: forRelay(sdp) };
+    const answer = { ...dialogueOf({ ...leg, legTag: PLACEHOLDER_TAG }, leg.legTag), sdp: forRelay(sdp) };
     await this.#negotiate('answer', answer, rankOf(leg));
   }
 
   /** Like `offerFrom`, for two parties on this machine. Needs no service address. */
-  async offerInside({ mediaCallId, legTag }: MediaLeg, sdp: string, branch: string): Promise<string> {
+  async offerInside(leg: MediaLeg, sdp: string, branch: string): Promise<string> {
     const { loopback } = this.#options;
-    return this.#offer(mediaCallId, {
-      ...COMMON,
-      'call-id': mediaCallId,
-      'from-tag': legTag,
-      'via-branch': branch,
+    return this.#offer(leg.mediaCallId, {
+      ...dialogueOf(leg, branch),
       sdp,
       direction: [loopback, loopback],
     });
   }
 
-  async offerFrom(leg: MediaLeg, sdp: string, branch: string, profile: MediaProfile): Promise<string> {
-    const { mediaCallId, legTag } = leg;
-    const own = await this.#chooseCodec(leg, sdp);
+  async offerFrom(
+    leg: MediaLeg,
+    sdp: string,
+    branch: string,
+    profile: MediaProfile,
+    srtpKey?: string,
+  ): Promise<string> {
+    const own = await this.#prepareOffer(leg, sdp);
     const offer = {
-      ...COMMON,
+      ...dialogueOf(leg, branch),
       ...this.#interfaceOptions(leg),
       ...securityOf(profile),
-      'call-id': mediaCallId,
-      'from-tag': legTag,
-      'via-branch': branch,
       sdp: own,
       'transport-protocol': TRANSPORTS[profile],
       codec: { transcode: [...this.#codecs, 'telephone-event'] },
     };
-    return this.#offer(mediaCallId, offer, rankOf(leg));
+    return this.#offerTo({ ...leg, legTag: branch }, offer, srtpKey);
   }
 
   async joinTo(
@@ -375,18 +387,13 @@ export class RtpengineMedia implements MediaPort {
     sdp: string,
     former: MediaLeg | undefined,
   ): Promise<string> {
-    const dialogue = {
-      ...COMMON,
-      'call-id': leg.mediaCallId,
-      'from-tag': leg.legTag,
-      'via-branch': other.legTag,
-    };
-    const [chosen, agreed] = [forRelay(withOneCodec(offered)), forRelay(withAgreedCodec(sdp, sdp))];
+    const dialogue = dialogueOf(leg, other.legTag);
+    const chosen = forRelay(withOneCodec(offered));
+    const agreed = forRelay(withAgreedCodec(sdp, sdp));
     const isConverted = codecOf(agreed) !== undefined && needsConversion(chosen, agreed);
     if (isConverted) await this.#offerConversion(leg, dialogue, chosen, agreed);
     const answered = {
       ...dialogue,
-      'to-tag': other.legTag,
       sdp: isConverted ? agreed : forRelay(sdp),
       flags: isConverted ? CONVERSION_FLAGS : [],
     };
@@ -396,12 +403,14 @@ export class RtpengineMedia implements MediaPort {
       await this.#negotiate('answer', { ...answered, sdp: withDiscardPort(answered.sdp) }, rankOf(leg));
     const answer = await this.#negotiate('answer', answered, rankOf(leg));
     if (former !== undefined) await this.#block([former]);
-    return completeAnswer(sdpOf(answer), offered);
+    return completeAnswer(answer, offered);
   }
 
   async renew(leg: MediaLeg, sdp: string, other: JoinedLeg | undefined): Promise<string> {
     if (other === undefined) return this.openAlone(leg, sdp);
-    const own = await this.#chooseCodec(leg, sdp);
+    // An offer with a key must carry the peer's too, which is unknown after a takeover.
+    if (profileOf(sdp) === 'srtp') await this.#prepareOffer(other.leg, other.sdp);
+    const own = await this.#prepareOffer(leg, sdp);
     const dialogue = {
       ...COMMON,
       'call-id': leg.mediaCallId,
@@ -423,7 +432,7 @@ export class RtpengineMedia implements MediaPort {
       'transport-protocol': TRANSPORTS[profile],
       ...(transcode.length === 0 ? {} : { codec: { transcode } }),
     });
-    const answered = await other.answerTo(sdpOf(offer));
+    const answered = await other.answerTo(offer);
     const agreed = forRelay(withAgreedCodec(answered, answered));
     const isConverted = other.isConverted === true || needsConversion(own, agreed);
     if (other.isConverted === true) {
@@ -437,23 +446,15 @@ export class RtpengineMedia implements MediaPort {
       sdp: isConverted ? agreed : forRelay(answered),
       flags: isConverted ? CONVERSION_FLAGS : [],
     });
-    return completeAnswer(sdpOf(answer), sdp);
+    return completeAnswer(answer, sdp);
   }
 
   /** The party is the offerer, because an answer keeps its port and SRTP key (docs/developer/media-relay.md, trap Z). */
   async joinMixer(leg: MediaLeg, sdp: string, mixer: RtpEndpoint): Promise<MixedLeg> {
     const { interfaceOf, loopbackOf } = this.#options;
     const { mediaCallId, legTag, homeNodeId = '' } = leg;
-    const own = await this.#chooseCodec(leg, sdp);
-    const mixerTag = `${legTag}-mixer`;
-    const dialogue = {
-      ...COMMON,
-      'call-id': mediaCallId,
-      'from-tag': legTag,
-      'to-tag': mixerTag,
-      // Without a branch, the mixer would be mistaken for the next party that gets an offer (trap S).
-      'via-branch': mixerTag,
-    };
+    const own = await this.#prepareOffer(leg, sdp);
+    const dialogue = dialogueOf(leg, `${legTag}-mixer`);
     const request = {
       ...dialogue,
       direction: [interfaceOf(homeNodeId), loopbackOf(homeNodeId)],
@@ -467,7 +468,7 @@ export class RtpengineMedia implements MediaPort {
     );
     const answered = { ...dialogue, sdp: withSendRecv(receiverAnswer(offer, mixer)) };
     const answer = await this.#negotiate('answer', answered, rankOf(leg));
-    return { source: endpointOf(offer), answer: completeAnswer(sdpOf(answer), sdp) };
+    return { source: endpointOf(offer), answer: completeAnswer(answer, sdp) };
   }
 
   async leaveMixer(leg: MediaLeg): Promise<void> {
@@ -478,7 +479,7 @@ export class RtpengineMedia implements MediaPort {
    * Repeats an offer so that rtpengine accepts the answer's payload types and converts DTMF in both directions
    * (docs/developer/media-relay.md, trap X). The resulting SDP is not sent to anyone.
    */
-  async #offerConversion(leg: MediaLeg, dialogue: object, sdp: string, answer: string): Promise<void> {
+  async #offerConversion(leg: MediaLeg, dialogue: Dialogue, sdp: string, answer: string): Promise<void> {
     const profile = profileOf(answer);
     const offer = {
       ...dialogue,
@@ -492,11 +493,52 @@ export class RtpengineMedia implements MediaPort {
     const offers = (await this.#hasVersion12(rankOf(leg)))
       ? planConversionOffers(offer, sdp, answer)
       : [offer];
-    for (const one of offers) await this.#negotiate('offer', one, rankOf(leg));
+    for (const one of offers) await this.#negotiate('offer', { ...dialogue, ...one }, rankOf(leg));
   }
 
   async #hasVersion12(rank: Rank | undefined): Promise<boolean> {
     return (this.#isVersion12 ??= isVersion12(await this.#ng.send('statistics', {}, rank)));
+  }
+
+  /** Installs a party's SRTP key, and returns its SDP with one codec. */
+  async #prepareOffer(leg: MediaLeg, sdp: string): Promise<string> {
+    const own = await this.#chooseCodec(leg, sdp);
+    await this.#keys.install(leg, own, !this.#open.has(leg.mediaCallId));
+    return own;
+  }
+
+  async #exchangeKeys(leg: MediaLeg, sdp: string): Promise<string> {
+    const dialogue = dialogueOf(leg, `${KEY_TAG}-${leg.legTag}-${codecOf(sdp) ?? ''}`);
+    const request = {
+      ...dialogue,
+      ...this.#interfaceOptions(leg, this.#options.loopbackOf),
+      'transport-protocol': TRANSPORTS.rtp,
+      sdp,
+    };
+    const offer = await this.#offer(leg.mediaCallId, request, rankOf(leg));
+    return this.#negotiate('answer', { ...dialogue, sdp: placeholderAnswer(offer) }, rankOf(leg));
+  }
+
+  /**
+   * Sends the offer for a leg that is new to the session.
+   * @param srtpKey The only key to offer. rtpengine copies it to the leg from a placeholder's offer.
+   */
+  async #offerTo(leg: MediaLeg, offer: Negotiation, srtpKey: string | undefined): Promise<string> {
+    const { mediaCallId, legTag } = leg;
+    if (srtpKey === undefined) return this.#offer(mediaCallId, offer, rankOf(leg));
+    const preset = {
+      ...COMMON,
+      // With a branch, rtpengine would take the leg itself for an offerer that it does not know yet.
+      'call-id': mediaCallId,
+      'from-tag': `${KEY_TAG}-${legTag}`,
+      'to-tag': legTag,
+      ...this.#interfaceOptions(leg),
+      ...securityOf('srtp'),
+      sdp: placeholderOfferWith(srtpKey),
+      'transport-protocol': TRANSPORTS.srtp,
+    };
+    await this.#offer(mediaCallId, preset, rankOf(leg));
+    return withKeyFor(await this.#offer(mediaCallId, offer, rankOf(leg)), preset.sdp);
   }
 
   /**
@@ -508,11 +550,14 @@ export class RtpengineMedia implements MediaPort {
     const codec = codecOf(own);
     if (codec === undefined || this.#codecs.has(codec)) return own;
     // rtpengine leaves a codec that it cannot transcode out of its offer.
-    const probe = { 'call-id': `${leg.mediaCallId}-codec`, 'from-tag': PLACEHOLDER_TAG };
+    const probe = dialogueOf(
+      { mediaCallId: `${leg.mediaCallId}-codec`, legTag: PLACEHOLDER_TAG },
+      leg.legTag,
+    );
     const request = { ...probe, sdp: PLACEHOLDER_OFFER, codec: { mask: ['all'], transcode: [codec] } };
     const offer = await this.#negotiate('offer', request, rankOf(leg));
     await this.#ng.send('delete', { 'call-id': probe['call-id'] }, rankOf(leg)).catch(() => undefined);
-    if (codecOf(sdpOf(offer)) !== codec) throw mediaErrors.MEDIA_NO_CODEC({ offered: codec });
+    if (codecOf(offer) !== codec) throw mediaErrors.MEDIA_NO_CODEC({ offered: codec });
     this.#codecs.add(codec);
     return own;
   }
@@ -565,6 +610,7 @@ export class RtpengineMedia implements MediaPort {
   async close(mediaCallId: string): Promise<MediaStatistics | undefined> {
     this.#open.delete(mediaCallId);
     this.#tones.forget(mediaCallId);
+    this.#keys.forget(mediaCallId);
     // Identify the call by call-id only: with a tag, a call that was taken over is not deleted (docs/developer/media-relay.md,
     // trap E).
     const call = { 'call-id': mediaCallId };
@@ -598,14 +644,14 @@ export class RtpengineMedia implements MediaPort {
     if (!this.#open.has(mediaCallId)) this.#opening.add(mediaCallId);
     this.#open.add(mediaCallId);
     try {
-      return sdpOf(await this.#negotiate('offer', offer, rank));
+      return await this.#negotiate('offer', offer, rank);
     } finally {
       this.#opening.delete(mediaCallId);
     }
   }
 
   /** Sends an offer or answer. Its flags apply to the streams of the party that wrote the SDP. */
-  async #negotiate(command: 'offer' | 'answer', message: Negotiation, rank?: Rank): Promise<NgAnswer> {
+  async #negotiate(command: 'offer' | 'answer', message: Negotiation, rank?: Rank): Promise<string> {
     const endpoint = findEndpoint(message.sdp);
     const isPinned = endpoint === undefined || this.#options.isPinned(endpoint.address);
     const pinnedFlags =
@@ -613,7 +659,11 @@ export class RtpengineMedia implements MediaPort {
         ? PINNED_FLAGS_12
         : PINNED_FLAGS;
     const flags = [...(isPinned ? pinnedFlags : LEARNING_FLAGS), ...(message.flags ?? [])];
-    return this.#ng.send(command, { ...message, flags }, rank);
+    const send = async (sdp: string): Promise<string> =>
+      sdpOf(await this.#ng.send(command, { ...message, sdp, flags, SDES }, rank));
+    return command === 'offer'
+      ? this.#keys.offer(message, message.sdp, message['transport-protocol'] === TRANSPORTS.srtp, send)
+      : this.#keys.answer(message, message.sdp, send);
   }
 
   #interfaceOptions({ homeNodeId }: MediaLeg, peerInterfaceOf = this.#options.interfaceOf): object {
@@ -668,7 +718,10 @@ export class RtpengineMedia implements MediaPort {
       const { calls } = await this.#ng.send('list', { limit: LIST_MAX });
       const known = new Set(Array.isArray(calls) ? calls.map(String) : []);
       for (const mediaCallId of before)
-        if (this.#open.has(mediaCallId) && !known.has(mediaCallId)) onEvent({ kind: 'lost', mediaCallId });
+        if (this.#open.has(mediaCallId) && !known.has(mediaCallId)) {
+          this.#keys.forget(mediaCallId);
+          onEvent({ kind: 'lost', mediaCallId });
+        }
       if (hasReturned)
         onEvent({ kind: 'returned', mediaCallIds: before.filter((mediaCallId) => known.has(mediaCallId)) });
       return true;

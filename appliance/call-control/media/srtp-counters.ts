@@ -41,6 +41,8 @@ const RTCP_AHEAD = 1000;
 const PACKETS_PER_SECOND_MAX = 100;
 /** Margin for timestamps, which are whole seconds from the clocks of two nodes. */
 const CLOCK_MARGIN_SECONDS = 3;
+/** A call's counters are first saved 2 s after its negotiation. The rest is for the takeover and the clock margin. */
+const UNSAVED_PACKETS_MAX = 10 * PACKETS_PER_SECOND_MAX;
 
 function readTable(record: string, legTag: string): readonly Stream[] {
   const [, partyIndex] = [...record.matchAll(PARTIES)].find(([, , tag]) => tag === legTag) ?? [];
@@ -156,7 +158,7 @@ function checkStream(
  * @param before The last record of the rtpengine that had the call.
  * @param now The record that the new owner has written since; empty if there is none.
  * @param legTags The tags of the SRTP parties.
- * @returns Whether the counters are continuous; also `lost` if either side has recorded nothing yet.
+ * @returns Whether the counters are continuous; also `lost` if a record is missing, or an old one has no counters.
  */
 export function checkCounterContinuity(
   before: string,
@@ -164,8 +166,9 @@ export function checkCounterContinuity(
   legTags: readonly string[],
 ): CounterStatus {
   const [copied, counted] = [readStreams(before, legTags), readStreams(now, legTags)];
-  if (copied.size === 0 || now === '' || hasNewErrors(before, now)) return 'lost';
+  if (before === '' || now === '' || hasNewErrors(before, now)) return 'lost';
   const [aheadMax, received] = [packetsBetween(before, now), readReceived(now)];
+  if (copied.size === 0 && aheadMax > UNSAVED_PACKETS_MAX) return 'lost';
   const ssrcs = [...new Set([...copied.keys(), ...counted.keys()])];
   const ways = DIRECTIONS.map((way) =>
     ssrcs.map((ssrc) => {

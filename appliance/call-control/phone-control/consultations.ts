@@ -11,7 +11,7 @@ import type { CallSession } from '../calls/call-session.js';
 import type { LegRouter } from '../calls/leg-router.js';
 import { needsWrapUp } from '../calls/model/call-draft.js';
 import type { CallState, Leg } from '../calls/model/call-types.js';
-import { profileOf } from '../media/sdp/srtp.js';
+import { findKeyInUse, profileOf } from '../media/sdp/srtp.js';
 import type { MediaPort } from '../ports/media-port.js';
 import type { SignallingPort } from '../ports/signalling-port.js';
 import { openPlannedCall, routeAnswered, type ApplyPlan, type PlannedCall } from './planned-call.js';
@@ -26,7 +26,7 @@ export interface ConsultationsOptions {
   readonly isExpected: (callId: string) => boolean;
   readonly nextCallId: () => string;
   readonly media: Pick<MediaPort, 'answerAlone' | 'close' | 'offerAlone'>;
-  readonly signalling: Pick<SignallingPort, 'end' | 'renegotiate'>;
+  readonly signalling: Pick<SignallingPort, 'end' | 'lastSentSdp' | 'renegotiate'>;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -107,7 +107,8 @@ export class Consultations {
     };
     const timer = clock.schedule(REINVITE_TIMEOUT_MS, giveUp);
     try {
-      const offer = await media.offerAlone(leg, profileOf(caller.sdp));
+      const srtpKey = findKeyInUse(caller.sdp, signalling.lastSentSdp(legId));
+      const offer = await media.offerAlone(leg, profileOf(caller.sdp), srtpKey);
       // The leg may be back in the held call, whose media a re-INVITE would break.
       if (isOver()) {
         await media.close(mediaCallId);

@@ -87,7 +87,7 @@ export interface JoinedLeg {
   /** Makes `playDtmf` possible between the two parties, at the cost of transcoding their audio. */
   readonly isConverted?: boolean;
   /**
-   * Receives rtpengine's new offer for this leg, which is sent to the leg only if the SRTP key has changed.
+   * Receives rtpengine's new offer for this leg, which is sent to the leg only if the port or the SRTP key has changed.
    * @returns The leg's SDP.
    */
   readonly answerTo: (offer: string) => Promise<string>;
@@ -154,8 +154,12 @@ export interface MediaPort {
    * @returns The answer for the leg, with one audio codec and telephone-event.
    */
   openAlone(leg: MediaLeg, sdp: string): Promise<string>;
-  /** Creates an offer, with every supported codec, for a leg that has no peer yet. */
-  offerAlone(leg: MediaLeg, profile: MediaProfile): Promise<string>;
+  /**
+   * Creates an offer, with every supported codec, for a leg that has no peer yet.
+   * @param srtpKey The crypto line that a leg from another media call keeps. The leg must not have received any of this
+   *   call's streams under it, because their packet indexes start again.
+   */
+  offerAlone(leg: MediaLeg, profile: MediaProfile, srtpKey?: string): Promise<string>;
   /**
    * Applies the leg's answer to an offer from `offerAlone`.
    * @param sdp The leg's answer.
@@ -165,9 +169,16 @@ export interface MediaPort {
    * Creates an offer for a party that may become the peer of `leg`. Nothing changes for `leg`.
    * @param sdp The last offer of `leg`.
    * @param branch The tag that the other party will have.
+   * @param srtpKey As for `offerAlone`.
    * @returns An offer under `profile` with every supported codec.
    */
-  offerFrom(leg: MediaLeg, sdp: string, branch: string, profile: MediaProfile): Promise<string>;
+  offerFrom(
+    leg: MediaLeg,
+    sdp: string,
+    branch: string,
+    profile: MediaProfile,
+    srtpKey?: string,
+  ): Promise<string>;
   /**
    * Bridges `leg` with a party that has answered an offer from `offerFrom`.
    * @param offered The SDP that was passed to `offerFrom`.

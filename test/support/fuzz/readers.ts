@@ -34,7 +34,7 @@ import { needsConversion } from '#appliance/call-control/media/sdp/conversion.js
 import { asLaterOffer, withOrigin } from '#appliance/call-control/media/sdp/dialog.js';
 import { forRelay, isHold } from '#appliance/call-control/media/sdp/direction.js';
 import { findEndpoint } from '#appliance/call-control/media/sdp/endpoint.js';
-import { isSrtpPassthrough } from '#appliance/call-control/media/sdp/srtp.js';
+import { findKeyInUse, hasKey, withKeyFor, withoutKeysOf } from '#appliance/call-control/media/sdp/srtp.js';
 import * as sip from '#appliance/call-control/signalling/sip-values.js';
 import { clientKeyOf } from '#appliance/public/admission.js';
 import { findAudioEndpoint, moveSdp } from '#appliance/sip-engine/engine/line-gateway.js';
@@ -258,7 +258,10 @@ export const READERS: Readonly<Record<string, Reader>> = {
       withOrigin,
       asLaterOffer,
       needsConversion,
-      isSrtpPassthrough,
+      findKeyInUse,
+      hasKey,
+      withKeyFor,
+      withoutKeysOf,
       withOfferedEvents,
       withAgreedCodec,
       completeAnswer,

@@ -41,7 +41,7 @@ export function consultationStarted(draft: CallDraft, event: EventOf<'consultati
 }
 
 export function consultationEnded(draft: CallDraft, event: EventOf<'consultationEnded'>): void {
-  const { transfer, mediaCallId } = draft.state;
+  const { transfer } = draft.state;
   const { handover } = event;
   if (transfer?.consultationCallId === undefined) {
     draft.ignore(event, 'the call is not waiting for a consultation');
@@ -73,11 +73,10 @@ export function consultationEnded(draft: CallDraft, event: EventOf<'consultation
       other,
       transfer: undefined,
       wasSilenced: true,
-      rebuildDueMediaCallId: mediaCallId,
     });
     draft.occupySeat(other.party);
-    // rtpengine still knows the leg's tag with its earlier ports and keys, so both parties move to a new session.
-    draft.do({ kind: 'rebuildMedia' });
+    // rtpengine still has the leg's port, SRTP key and packet indexes, so only the agent gets a re-INVITE.
+    draft.do({ kind: 'restoreBridge', returnedLegId: other.legId });
   } else {
     draft.note('transferRequested', { seat: transfer.recallSeatId ?? '' });
     if (handover.kind === 'consulted') joinConsulted(draft, handover);

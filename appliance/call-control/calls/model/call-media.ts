@@ -41,3 +41,18 @@ export function isSrtp({ sdp }: Leg): boolean {
 export function srtpLegTags({ caller, other }: CallState): readonly string[] {
   return [caller, other].flatMap((leg) => (leg !== undefined && isSrtp(leg) ? [leg.legId] : []));
 }
+
+/** Whether two parties who will talk again do not hear each other now, while one of them may use SRTP. */
+export function isSrtpPaused(call: CallState): boolean {
+  // The agent's leg is in the consultation call, so its profile is unknown here.
+  if (call.name === 'waiting') return call.transfer?.consultationCallId !== undefined;
+  return call.name === 'talking' && !isTwoWayAudio(call) && srtpLegTags(call).length > 0;
+}
+
+/**
+ * Returns how long the parties' streams may be withheld from each other. After 32,768 packets, rtpengine and the phone
+ * misjudge the rollover counter (RFC 3711 3.3.1), and rtpengine would use packet indexes again under the same key.
+ */
+export function srtpGapMsMax({ caller, other }: CallState): number {
+  return [caller, other].some((leg) => /^a=ptime:1\d\b/m.test(leg?.sdp ?? '')) ? 300_000 : 600_000;
+}

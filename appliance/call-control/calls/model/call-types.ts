@@ -724,7 +724,11 @@ export type CallEffect =
   /** Removes any media block from the legs of the call. */
   | { readonly kind: 'unblockMedia' }
   /** Reconnects the two original parties after a transfer or escalation was not answered. */
-  | { readonly kind: 'restoreBridge' }
+  | {
+      readonly kind: 'restoreBridge';
+      /** The other party, if it has been given another session's port and needs a re-INVITE. */
+      readonly returnedLegId?: string;
+    }
   /** Recreates the call's media session in rtpengine. */
   | { readonly kind: 'rebuildMedia' }
   | { readonly kind: 'note'; readonly step: CallStep }

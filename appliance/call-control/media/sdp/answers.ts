@@ -3,12 +3,12 @@ import { findCommonCodec, keepFormats } from './codecs.js';
 import { isTelephoneEvent, readSdp, writeSdp, type Stream } from './description.js';
 import { withAnswerDirection } from './direction.js';
 import { isSameTransport } from './endpoint.js';
-import { answerWithSameKey } from './srtp.js';
+import { answerWithSameKey, keepKeyFor } from './srtp.js';
 
 /**
  * Makes an answer match its offer, of which rtpengine has seen only a reduced form. The answer gets one m-line per offered
- * stream, with port 0 for the rejected ones, the complementary direction, and the clock rate that the party gave its
- * telephone events.
+ * stream, with port 0 for the rejected ones, the complementary direction, the tag that the party gave the cipher suite, and
+ * the clock rate that it gave its telephone events.
  */
 export function completeAnswer(answer: string, offer: string): string {
   const offered = readSdp(offer);
@@ -18,7 +18,7 @@ export function completeAnswer(answer: string, offer: string): string {
   const relabelled = offered.audio.eventTypes.filter(
     (type) => ours.findCodec(type.format) !== undefined && !ours.has(type),
   );
-  const { lines } = ours.withPayloadTypes(relabelled);
+  const { lines } = keepKeyFor(ours.withPayloadTypes(relabelled), offered.audio);
   const accepted = withAnswerDirection(ours.with({ lines }), [...offered.session, ...offered.audio.lines]);
   return writeSdp(
     session,

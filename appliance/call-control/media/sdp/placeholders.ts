@@ -26,6 +26,11 @@ export const PLACEHOLDER_OFFER = placeholderSdp(
   ['a=rtpmap:8 PCMA/8000', 'a=rtpmap:101 telephone-event/8000'],
 );
 
+/** Builds an offer with this crypto line, which rtpengine copies to the party that receives it. */
+export function placeholderOfferWith(srtpKey: string): string {
+  return `${PLACEHOLDER_OFFER.replace('RTP/AVP', 'RTP/SAVP')}${srtpKey}\r\n`;
+}
+
 /**
  * Builds an offer that bypasses rtpengine. Media sent to it is discarded until the party gets a new offer.
  * @param address A local address.

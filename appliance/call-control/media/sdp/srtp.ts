@@ -1,5 +1,5 @@
 /** Reads and compares the SRTP keys in crypto lines (SDES, RFC 4568). */
-import { audioOf, type Stream } from './description.js';
+import { audioOf, editAudio, type Stream } from './description.js';
 
 interface Key {
   /** The number by which an answer refers to the offer's line. */
@@ -47,10 +47,10 @@ function findCommonSuite(
 }
 
 function withOnlyKey(stream: Stream, tag: string, { text }: Key): Stream {
-  return stream.with({ lines: [...withoutKeys(stream).lines, `a=crypto:${tag} ${text}`] });
+  return stream.with({ lines: [...dropKeys(stream).lines, `a=crypto:${tag} ${text}`] });
 }
 
-function withoutKeys(stream: Stream): Stream {
+function dropKeys(stream: Stream): Stream {
   return stream.with({ lines: stream.lines.filter((line) => !isCryptoLine(line)) });
 }
 
@@ -64,19 +64,74 @@ export function profileOf(sdp: string): 'rtp' | 'srtp' {
  * offered with plain RTP (RFC 8643); otherwise rtpengine would start encrypting at the next change and the phone would not.
  */
 export function withUsableKeys(stream: Stream): Stream {
-  if (!stream.isSecure) return withoutKeys(stream);
+  if (!stream.isSecure) return dropKeys(stream);
   return stream.with({ lines: stream.lines.filter((line) => !isNullCipher(line)) });
 }
 
-/**
- * Whether a party was given the other party's own SRTP key. rtpengine then forwards the encrypted packets unchanged and
- * keeps no counters.
- * @param localSdp The SDP last sent to the party.
- * @param other The other party's offer or answer.
- */
-export function isSrtpPassthrough(localSdp: string, other: string): boolean {
+export function withoutKeys(sdp: string): string {
+  return editAudio(sdp, dropKeys);
+}
+
+/** Removes the keys that `other` has too. */
+export function withoutKeysOf(sdp: string, other: string): string {
   const otherKeys = new Set(bareKeysOf(other).map(({ text }) => text));
-  return bareKeysOf(localSdp).some(({ text }) => otherKeys.has(text));
+  const prefixes = bareKeysOf(sdp).flatMap(({ tag, text }) =>
+    otherKeys.has(text) ? `a=crypto:${tag} ` : [],
+  );
+  return editAudio(sdp, (audio) =>
+    audio.with({ lines: audio.lines.filter((line) => !prefixes.some((prefix) => line.startsWith(prefix))) }),
+  );
+}
+
+/**
+ * Adds a second key of the same suite to an SDP with one key, under another tag.
+ * @param peerSdp Has the key to add. If it has none of that suite, the key is made of `randomBytes`.
+ */
+export function withPeerKey(sdp: string, peerSdp: string, randomBytes: (length: number) => Buffer): string {
+  const [own] = bareKeysOf(sdp);
+  if (own === undefined) return sdp;
+  const { length } = Buffer.from(own.text.slice(own.text.indexOf(':') + 1), 'base64');
+  const text =
+    keysOf(audioOf(peerSdp)).find(({ suite }) => suite === own.suite)?.text ??
+    `${own.suite} inline:${randomBytes(length).toString('base64')}`;
+  const line = `a=crypto:${own.tag === '1' ? '2' : '1'} ${text}`;
+  return editAudio(sdp, (audio) => audio.with({ lines: [...audio.lines, line] }));
+}
+
+/** Whether `sdp` has a key of `other`, under any tag. */
+export function hasKey(sdp: string, other: string): boolean {
+  const otherKeys = new Set(bareKeysOf(other).map(({ text }) => text));
+  return bareKeysOf(sdp).some(({ text }) => otherKeys.has(text));
+}
+
+/**
+ * Keeps only the key for the first of `other`'s suites that the stream has, under the tag that `other` gives that suite.
+ * A stream without a common suite is returned unchanged.
+ */
+export function keepKeyFor(stream: Stream, other: Stream): Stream {
+  const common = findCommonSuite(keysOf(other), keysOf(stream));
+  if (common === undefined) return stream;
+  const prefix = `a=crypto:${common.ourKey.tag} `;
+  const lines = stream.lines.flatMap((line) => {
+    if (!isCryptoLine(line)) return line;
+    return line.startsWith(prefix) ? line.replace(prefix, `a=crypto:${common.theirKey.tag} `) : [];
+  });
+  return stream.with({ lines });
+}
+
+/** Like `keepKeyFor`, for two SDPs. */
+export function withKeyFor(sdp: string, other: string): string {
+  return profileOf(sdp) === 'rtp' ? sdp : editAudio(sdp, (audio) => keepKeyFor(audio, audioOf(other)));
+}
+
+/**
+ * Returns the crypto line of the key with which we encrypt for a party; undefined if there is none.
+ * @param theirs The party's last SDP.
+ * @param localSdp The SDP last sent to the party.
+ */
+export function findKeyInUse(theirs: string, localSdp: string | undefined): string | undefined {
+  const key = findCommonSuite(keysOf(audioOf(theirs)), keysOf(audioOf(localSdp)))?.ourKey;
+  return key && `a=crypto:${key.tag} ${key.text}`;
 }
 
 /**
@@ -94,7 +149,7 @@ export function isSameKey(theirs: string, localSdp: string, now: string): boolea
  * @returns undefined if the offer no longer has the party's current key.
  */
 export function answerWithSameKey(ours: Stream, before: Stream, offered: Stream): Stream | undefined {
-  if (!offered.isSecure) return withoutKeys(ours);
+  if (!offered.isSecure) return dropKeys(ours);
   const inUse = findCommonSuite(keysOf(before), keysOf(ours));
   if (inUse === undefined) return undefined;
   const repeated = keysOf(offered).find(({ text }) => text === inUse.theirKey.text);
@@ -110,7 +165,7 @@ export function agreeOnSuite(
   ours: Stream,
   theirs: Stream,
 ): { readonly ours: Stream; readonly theirs: Stream } | undefined {
-  if (!ours.isSecure) return { ours: withoutKeys(ours), theirs: withoutKeys(theirs) };
+  if (!ours.isSecure) return { ours: dropKeys(ours), theirs: dropKeys(theirs) };
   const common = findCommonSuite(keysOf(theirs), keysOf(ours));
   if (common === undefined) return undefined;
   const { ourKey, theirKey } = common;

@@ -542,7 +542,7 @@ spec('call session', (it) => {
     assert.not.ok(['m', 'fresh'].includes(bench.call.state.mediaCallId));
   });
 
-  it('rekeys both parties when rtpengine has a separate key with each', async () => {
+  it('rekeys both parties when both use SRTP', async () => {
     const bench = await connectWithSrtp(srtpSdp('his'));
     bench.ours = srtpSdp('ours');
     await bench.call.rekey('fresh');
@@ -551,12 +551,19 @@ spec('call session', (it) => {
     assert.equal([bench.call.state.mediaCallId, bench.closed], ['fresh', ['m']]);
   });
 
-  it("does not rekey parties that use each other's keys", async () => {
-    const bench = await connectWithSrtp(srtpSdp('his'));
-    bench.ours = srtpSdp('theirs==|2^31');
-    await bench.call.rekey('fresh');
-    assert.equal(bench.recorded, []);
-  });
+  for (const [ptime, minutes] of [
+    [20, 10],
+    [10, 5],
+  ] as const)
+    it(`renews the keys after ${String(minutes)} minutes on hold with packets of ${String(ptime)} ms`, async () => {
+      const bench = await connectWithSrtp();
+      const sdp = `${srtpSdp('theirs')}\r\na=ptime:${String(ptime)}`;
+      const held = { kind: 'legRenegotiated', legId: 'c-1', sdp } as const;
+      for (const isHold of [true, false, true]) await bench.do({ ...held, isHold }, minutes * 60_000 - 1000);
+      assert.is(bench.call.state.mediaCallId, 'm', 'two shorter holds do not add up');
+      await bench.clock.advance(2000);
+      assert.is(bench.call.state.mediaCallId, 'new');
+    });
 
   it('defers the rekey of a held call until it is resumed', async () => {
     const bench = await connectWithSrtp();
@@ -571,7 +578,7 @@ spec('call session', (it) => {
     assert.is(bench.call.state.mediaCallId, 'fresh');
   });
 
-  it('sends the peer a re-INVITE only when the passed-through SRTP key changes', async () => {
+  it('sends the peer a re-INVITE only when rtpengine has another SRTP key for it', async () => {
     const bench = await connectWithSrtp(srtpSdp('his'));
     bench.ours = srtpSdp('his');
     bench.offer = srtpSdp('his');

@@ -122,7 +122,15 @@ spec('SRTP counters', (it) => {
     assert.is(judge(before, after(22, at(900, 71_100))), 'lost', 'the phone is not heard');
     assert.is(judge(before, after(22, at(66_900, 5100))), 'lost', 'the phone hears nothing');
     assert.is(judge(before, record([], [])), 'lost', 'the new rtpengine knows no stream');
-    assert.is(judge(record([], []), at(900, 0)), 'lost', 'the previous counters are unknown');
+    assert.is(judge('', at(900, 0)), 'lost', 'there is no previous record');
+  });
+
+  it('are kept for a call that was too new to have been saved, unless a stream may have wrapped', () => {
+    const unsaved = after(0, record([], []));
+    assert.is(judge(unsaved, after(2, at(9000, 30_000))), 'kept');
+    assert.is(judge(unsaved, after(2, at(40, 30_000))), 'lost', 'the phone may have wrapped');
+    assert.is(judge(unsaved, after(2, at(9000, 40))), 'lost', 'the other party may have wrapped');
+    assert.is(judge(unsaved, after(30, at(9000, 30_000))), 'lost', 'a save has been missed');
   });
 
   it('are undecided until packets have passed in both directions', () => {
