@@ -156,6 +156,7 @@ function agentOptions({ agent: name, user = name, password, ...command }: OpenUa
     rtcpIntervalMs: 0,
     subscriber: undefined,
     isSecure: false,
+    isStrictSrtp: false,
     instance: undefined,
     regId: 1,
     backup: undefined,

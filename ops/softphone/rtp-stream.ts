@@ -76,6 +76,8 @@ export interface RtpOptions {
   readonly loseEvery: number;
   /** Interval between RTCP reports; 0 disables RTCP. */
   readonly rtcpIntervalMs: number;
+  /** See `OpenUaCommand`. */
+  readonly isStrictSrtp?: boolean;
   readonly clock: Clock;
   readonly rng: Rng;
   /** Called at the end of each received DTMF digit. */
@@ -189,7 +191,8 @@ export class RtpStream {
     const { ourKey, theirKey } = remote;
     if (!isSameKey(before?.ourKey, ourKey))
       this.#outbound = ourKey && new SrtpSender(ourKey, isSameEndpoint ? this.#outbound : undefined);
-    if (!isSameKey(before?.theirKey, theirKey))
+    const keepsKey = this.#options.isStrictSrtp === true && this.#inbound !== undefined;
+    if (!keepsKey && !isSameKey(before?.theirKey, theirKey))
       this.#inbound = theirKey && new SrtpReceiver(theirKey, isSameEndpoint ? this.#inbound : undefined);
     this.#rtcp?.connect({ ...remote, port: remote.rtcpPort });
   }
@@ -315,7 +318,8 @@ export class RtpStream {
   #receive(received: Buffer): void {
     const type = received.length < HEADER_BYTES ? RTCP_TYPE_MIN : (received[1] ?? 0);
     if (type >= RTCP_TYPE_MIN && type < 224) return;
-    const packet = this.#inbound === undefined ? received : this.#inbound.unprotect(received);
+    const packet =
+      this.#inbound === undefined ? received : this.#inbound.unprotect(received, this.#options.isStrictSrtp);
     if (packet === undefined || (packet[0] ?? 0) >> 6 !== 2) {
       this.#refused += 1;
       return;

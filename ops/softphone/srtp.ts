@@ -1,6 +1,5 @@
 /**
- * SRTP as used by desk phones: AES_CM_128_HMAC_SHA1_80 (RFC 3711) with SDES keys (RFC 4568). No MKI and no replay
- * protection.
+ * SRTP as used by desk phones: AES_CM_128_HMAC_SHA1_80 (RFC 3711) with SDES keys (RFC 4568). No MKI.
  */
 import { createCipheriv, createHmac, timingSafeEqual, type Cipheriv } from 'node:crypto';
 
@@ -155,8 +154,11 @@ export class SrtpReceiver {
     this.#sources = former === undefined ? new Map<number, Inbound>() : new Map(former.#sources);
   }
 
-  /** Authenticates a packet and decrypts it in place. Returns undefined if authentication fails. */
-  unprotect(packet: Buffer): Buffer | undefined {
+  /**
+   * Authenticates a packet and decrypts it in place. Returns undefined if authentication fails.
+   * @param dropsReplays Also returns undefined for an index that is not the highest so far (RFC 3711 3.3.2).
+   */
+  unprotect(packet: Buffer, dropsReplays = false): Buffer | undefined {
     if (packet.length < HEADER_BYTES + TAG_BYTES || packet.length > PACKET_BYTES_MAX) return undefined;
     const body = packet.subarray(0, packet.length - TAG_BYTES);
     const [sequence, source] = [packet.readUInt16BE(2), packet.readUInt32BE(8)];
@@ -164,6 +166,7 @@ export class SrtpReceiver {
     const rollOver = guessRollOver(known, sequence);
     if (!timingSafeEqual(this.#keys.tag(body, rollOver), packet.subarray(body.length))) return undefined;
     const isNewest = rollOver === known.rollOver ? sequence > known.lastSequence : rollOver > known.rollOver;
+    if (dropsReplays && !isNewest && this.#sources.has(source)) return undefined;
     if (isNewest) [known.rollOver, known.lastSequence] = [rollOver, sequence];
     this.#sources.set(source, known);
     this.#keys.crypt(body, rollOver);

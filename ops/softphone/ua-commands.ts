@@ -50,6 +50,8 @@ export interface OpenUaCommand {
   readonly subscriber?: Subscriber;
   /** Offers SRTP. */
   readonly isSecure?: boolean;
+  /** Keeps a call's first SRTP keys whatever later SDPs say, and drops replayed packets, as baresip 1.0.0 does. */
+  readonly isStrictSrtp?: boolean;
   /**
    * How the phone can be answered remotely. `header`: an INVITE with `answer-after=0`. `talk`, the default: that or a
    * NOTIFY with the `talk` event.

@@ -74,7 +74,7 @@ export class UaMedia {
     const isMoved =
       before !== undefined && (before.address !== theirs.address || before.port !== theirs.port);
     // RFC 4568 7.1.4: a new address or port requires a new key and resets the rollover counter.
-    const known = isMoved ? undefined : this.#key;
+    const known = isMoved && this.#options.isStrictSrtp !== true ? undefined : this.#key;
     this.#key = theirs.isSecure ? (known ?? this.#newKey()) : undefined;
     this.#connect(theirs);
     return true;

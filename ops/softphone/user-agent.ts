@@ -83,6 +83,8 @@ export interface UserAgentOptions {
   readonly rtcpIntervalMs: number;
   readonly codecs: readonly OfferedCodec[];
   readonly isSecure: boolean;
+  /** See `OpenUaCommand`. */
+  readonly isStrictSrtp?: boolean;
   /** For a carrier: the account that may register with it. */
   readonly subscriber: Subscriber | undefined;
   readonly policy: Policy;
@@ -191,7 +193,7 @@ export class UserAgent {
 
   get mediaOptions(): Omit<MediaOptions, 'onKey'> {
     const { hz, clock, rng, address, codecs, isSecure, firstSequence, rtpEvery } = this.options;
-    const { loseEvery, rtcpIntervalMs } = this.options;
+    const { loseEvery, rtcpIntervalMs, isStrictSrtp = false } = this.options;
     return {
       hz,
       clock,
@@ -199,6 +201,7 @@ export class UserAgent {
       address,
       codecs,
       isSecure,
+      isStrictSrtp,
       firstSequence,
       rtpEvery,
       loseEvery,

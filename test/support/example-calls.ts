@@ -8,6 +8,7 @@ import type { Site } from '#firmware-config/derive/site-nodes.js';
 import { lanOf } from '#ops/tooling/lab/box-plan.js';
 
 /**
+ * Only seat 8012 uses SRTP, so that tests can read the packets of the others.
  * @param isAllDay Removes the business hours, so that every department is always open.
  * @param hasRecordingPolicy Keeps the demo's recording policies, under which a caller hears the notice before a seat
  *   rings. Without them only emergencies are recorded, and other calls on demand.
@@ -23,5 +24,15 @@ export function parseExampleCalls(site: Site, isAllDay = false, hasRecordingPoli
   const lan = site.layout === 'single' ? lanOf(site) : undefined;
   // Disable periodic test calls, which would interfere with the test.
   const calm = { ...(exampleTelephony(site.layout, lan) as object), testCallsEverySeconds: 0 };
-  return { routing, telephony: parseTelephony(calm, { routing, site }) };
+  return withSeatMedia({ routing, telephony: parseTelephony(calm, { routing, site }) }, (extension) =>
+    extension === '8012' ? 'srtp' : 'rtp',
+  );
+}
+
+export function withSeatMedia(
+  { routing, telephony }: CallConfigs,
+  mediaOf: (extension: string) => 'rtp' | 'srtp',
+): CallConfigs {
+  const seats = telephony.seats.map((seat) => ({ ...seat, media: mediaOf(seat.extension) }));
+  return { routing, telephony: { ...telephony, seats } };
 }

@@ -169,7 +169,7 @@ export class Box {
   /** Duplicate nodes: machines that have a node's configuration but run in another namespace. */
   readonly #duplicates: Machine[] = [];
   readonly #members: ReturnType<typeof createMembers> | undefined;
-  readonly #calls: CallConfigs;
+  readonly calls: CallConfigs;
   readonly #faults: NetworkFaults;
   readonly #staging: Staging;
   #isClaimed = false;
@@ -190,10 +190,10 @@ export class Box {
       wan: options.wan,
     });
     this.#faults = new NetworkFaults(this.plan, this.network);
-    this.#calls = options.calls ?? demonstrationHospital(options);
+    this.calls = options.calls ?? demonstrationHospital(options);
     this.ca = options.existingData?.secrets.ca ?? createClusterCa(options.site.siteId);
     this.dataKey = options.existingData?.secrets.dataKey ?? createDataKeyFile();
-    const secrets = { ca: this.ca, dataKey: this.dataKey, sharedSecret: this.#calls.telephony.sharedSecret };
+    const secrets = { ca: this.ca, dataKey: this.dataKey, sharedSecret: this.calls.telephony.sharedSecret };
     if (options.isManaged === true) this.#members = createMembers(this.site, secrets, options.clock.wallMs());
     this.#machines = new Map(hostsOf(options.site).map(({ id }) => [id, this.#makeMachine(id, id)]));
   }
@@ -667,7 +667,7 @@ export class Box {
           nowWallMs: clock.wallMs(),
         }),
         member: this.#members?.get(nodeId),
-        calls: this.#calls,
+        calls: this.calls,
         hasDemoLogin: this.#options.hasDemoLogin ?? false,
         hasPublicListener: this.#options.hasPublicListener ?? false,
         hasSteppedClock: this.#options.hasSteppedClock ?? false,

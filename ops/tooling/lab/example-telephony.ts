@@ -40,6 +40,9 @@ const SEATS: Readonly<Record<string, readonly string[]>> = {
   '8012': ['complaints', 'reception'],
 };
 
+/** The seats for trying a phone without encryption. */
+const PLAIN_EXTENSIONS = ['8005', '8006'];
+
 /** The phones that are provisioned by MAC address. */
 const DEVICES: Readonly<Record<string, object>> = {
   '8011': { label: '门诊大厅', vendor: 'fanvil', mac: '0c383e008011', provisioningKey: '8011'.repeat(8) },
@@ -57,8 +60,7 @@ function makeSeat(extension: string, index: number, layout: Layout) {
     ha1: makeHa1(extension, REALM, examplePassword(extension)),
     password: examplePassword(extension),
     ...DEVICES[extension],
-    // One phone uses SRTP, so that both kinds of media are exercised.
-    media: extension === '8012' ? 'srtp' : 'rtp',
+    media: PLAIN_EXTENSIONS.includes(extension) ? 'rtp' : 'srtp',
     departments: SEATS[extension],
     skills: skillsOf(index),
     takesEmergencies: index < 4,

@@ -161,13 +161,13 @@ spec('a third-party softphone on an attached LAN', { deadlineMs: 120_000 }, (it,
   }
 
   it('registers, logs in and takes a call from a colleague', async (t) => {
-    const phone = new Softphone(t, '8007', '', 'PCMU');
+    const phone = new Softphone(t, '8005', '', 'PCMU');
     await phone.program.shows(/200 OK/);
-    await phone.sendCommand('dial', `*11*1007*${examplePin('1007')}#`);
+    await phone.sendCommand('dial', `*11*1005*${examplePin('1005')}#`);
     await phone.program.shows(/Call established/);
     await phone.sendCommand('hangup');
     await phone.program.shows(/terminate call/);
-    await isHeard(phone, '8007');
+    await isHeard(phone, '8005');
   });
 
   it('reaches a colleague, the external line and an emergency seat when the lab generates no calls', async () => {

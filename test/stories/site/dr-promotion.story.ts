@@ -27,7 +27,7 @@ async function talk(site: StorySite, phone: Phone, number: string, callerNumber:
 /** The power is back and nobody has failed back yet. The only emergency agent's phone knows only the DR site. */
 async function answerEmergencyAtFencedNode(site: StorySite): Promise<void> {
   const { box, lab } = site;
-  const phone = await site.logInAgent('8002', 'a', { server: { address: DR_ADDRESSES.d, port: 5060 } });
+  const phone = await site.logInAgent('8002', 'a', { server: { address: DR_ADDRESSES.d, port: 5061 } });
   await waitFor(
     'node A is fenced and handles calls',
     async () => {
@@ -62,7 +62,7 @@ story(
   async (site) => {
     const { box, lab } = site;
     const phone = await site.logInAgent('8005', 'a', {
-      fallbacks: [{ address: DR_ADDRESSES.d, port: 5060 }],
+      fallbacks: [{ address: DR_ADDRESSES.d, port: 5061 }],
     });
     const recordings = await RecordingClient.open(box, site.addressOf('d'));
     const emergencyPhone = await site.logInAgent('8001');

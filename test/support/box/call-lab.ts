@@ -24,6 +24,15 @@ export interface Phone {
 /** One party of a call and the tone that it sends. */
 export type Party = readonly [farm: UaFarm, agent: string, call: string, hz: number];
 
+/** A takeover rekeys a new call whose sequence numbers are so low that they may have wrapped (docs/adr/0040). */
+const FIRST_SEQUENCE = 20_000;
+const ENCRYPTED_PHONE = {
+  protocol: 'tls',
+  isSecure: true,
+  isStrictSrtp: true,
+  firstSequence: FIRST_SEQUENCE,
+} as const;
+
 /** Returns the tone of an extension, which differs from those of other phones and of the carrier. */
 function toneOf(extension: string): number {
   return 1000 + (Number(extension) % 100) * 100;
@@ -65,20 +74,29 @@ export class CallLab {
     return new CallLab(box, phones, trunk);
   }
 
+  get #isEncrypted(): boolean {
+    return this.#box.calls.telephony.seats.every(({ media }) => media === 'srtp');
+  }
+
   async close(): Promise<void> {
     await Promise.all([this.phones.stop(), this.trunk.stop()]);
   }
 
-  /** Opens and registers a phone. It rings on incoming calls unless `more` sets another policy. */
+  /**
+   * Opens and registers a phone. It rings on incoming calls unless `more` sets another policy. On a site whose seats all
+   * have SRTP, it is an `ENCRYPTED_PHONE`.
+   */
   async plugIn(extension: string, more: Partial<OpenUaCommand> = {}, node: SiteNodeId = 'a'): Promise<Phone> {
     const hz = toneOf(extension);
+    const isEncrypted = this.#isEncrypted && (more.protocol ?? 'tls') === 'tls';
     await this.phones.open({
+      ...(isEncrypted && ENCRYPTED_PHONE),
       agent: extension,
       user: extension,
       password: examplePassword(extension),
       hz,
       address: `${LAN}.${String(100 + (Number(extension) % 100))}`,
-      server: { address: SERVICE_ADDRESSES[node], port: 5060 },
+      server: { address: SERVICE_ADDRESSES[node], port: isEncrypted ? 5061 : 5060 },
       ...more,
     });
     assert.is(await this.phones.register(extension), 200, `${extension} registers`);
@@ -109,6 +127,7 @@ export class CallLab {
       address: `${LAN}.20`,
       port: 5060,
       hz: CARRIER_HZ,
+      ...(this.#isEncrypted && { firstSequence: FIRST_SEQUENCE }),
       server: { address: SERVICE_ADDRESSES[node], port: 5060 },
       ...more,
     });

@@ -30,7 +30,7 @@ export async function addPhoneAddress(t: TestContext, box: Box, address: string)
 
 /** Puts a phone behind a NAT that gives its packets a random port on `outside`, for the duration of the test. */
 export async function addNat(t: TestContext, box: Box, inside: string, outside: string): Promise<void> {
-  const chain = `type nat hook postrouting priority 100; ip saddr ${inside} meta l4proto udp snat to ${outside} random;`;
+  const chain = `type nat hook postrouting priority 100; ip saddr ${inside} meta l4proto { tcp, udp } snat to ${outside} random;`;
   await box.runIn('phones', ['nft', `table ip nat { chain out { ${chain} }; }`]);
   t.defer(() => box.runIn('phones', ['nft', 'delete table ip nat']));
 }

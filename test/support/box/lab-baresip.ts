@@ -5,16 +5,14 @@ import { examplePassword } from '#ops/tooling/lab/example-telephony.js';
 import { getSpace } from '#ops/tooling/lab/box-plan.js';
 import type { Box } from '#ops/tooling/lab/box.js';
 import { run } from '#ops/tooling/lab/shell.js';
-import { WAV_RATE } from '#ops/prompts/wav.js';
-import { writePcmWav } from '../pcm-wav.js';
 import { RunningProgram } from '../running-program.js';
 import type { TestContext } from '../spec.js';
 import { makeFolder } from '../store/make-folder.js';
+import { notYet, waitFor } from '../wait.js';
+import { countPrinted, untilPrinted, writeToneFile, type RealPhone } from './real-phone.js';
 import { clock } from './test-box.js';
 
 export const BARESIP_HZ = 1000;
-/** baresip hangs up at the end of the file. */
-const TONE_SECONDS = 180;
 /** baresip sends RTP from the first address of the namespace, whichever address it is given. */
 const LAB_ADDRESS = '10.77.0.100';
 
@@ -28,13 +26,30 @@ export interface BaresipOptions {
   readonly password?: string;
   /** Additional account parameters, each starting with ";". */
   readonly more?: string;
+  /** Default: `BARESIP_HZ`. */
+  readonly hz?: number;
 }
 
-export class LabBaresip {
+const ESTABLISHED = /Call established/;
+
+export class LabBaresip implements RealPhone {
+  readonly extension: string;
+  readonly hz: number;
+  readonly folder: string;
   /** Its output includes every SIP message. */
   readonly program: RunningProgram;
   readonly #namespace: string;
   readonly #controlPort: string;
+  readonly #server: string;
+  #rings = 0;
+
+  static encrypted(
+    t: TestContext,
+    place: Box | Place,
+    options: Omit<BaresipOptions, 'transport'>,
+  ): LabBaresip {
+    return new LabBaresip(t, place, { ...options, transport: 'tls', more: ';mediaenc=srtp-mand' });
+  }
 
   constructor(t: TestContext, place: Box | Place, options: BaresipOptions) {
     const { extension, server, transport, password = examplePassword(extension), more = '' } = options;
@@ -46,19 +61,21 @@ export class LabBaresip {
     };
     this.#namespace = namespace;
     this.#controlPort = extension;
-    const tone = Int16Array.from({ length: WAV_RATE * TONE_SECONDS }, (_, n) =>
-      Math.round(8000 * Math.sin((2 * Math.PI * BARESIP_HZ * n) / WAV_RATE)),
-    );
-    writeFileSync(join(folder, 'tone.wav'), writePcmWav(tone));
+    this.#server = server;
+    this.extension = extension;
+    this.hz = options.hz ?? BARESIP_HZ;
+    this.folder = folder;
+    writeToneFile(join(folder, 'tone.wav'), this.hz);
     file('config', [
       `sip_listen ${address}:${String(Number(extension) * 2)}`,
       `net_interface ${address}`,
       `audio_source aufile,${folder}/tone.wav`,
       'audio_player aubridge,nowhere',
       'audio_alert aubridge,nowhere',
+      `snd_path ${folder}`,
       `ctrl_tcp_listen 127.0.0.1:${this.#controlPort}`,
       'module_path /usr/lib/baresip/modules',
-      ...['g711', 'srtp', 'aufile', 'aubridge', 'uuid'].map((name) => `module ${name}.so`),
+      ...['g711', 'srtp', 'aufile', 'aubridge', 'sndfile', 'uuid'].map((name) => `module ${name}.so`),
       'module_tmp account.so',
       'module_app menu.so',
       'module_app ctrl_tcp.so',
@@ -74,6 +91,60 @@ export class LabBaresip {
     return [...this.program.output.matchAll(/Incoming call from:.*?sip:(\d+)@/g)].map(
       ([, number = '']) => number,
     );
+  }
+
+  untilRegistered(): Promise<void> {
+    return this.program.shows(/200 OK.*binding/);
+  }
+
+  dial(number: string): Promise<void> {
+    return this.#do('dial', number, ESTABLISHED);
+  }
+
+  async answer(): Promise<void> {
+    this.#rings += 1;
+    await untilPrinted(this.program, /Incoming call from/, this.#rings);
+    await this.#do('accept', '', ESTABLISHED);
+  }
+
+  hold(): Promise<void> {
+    return this.command('hold');
+  }
+
+  resume(): Promise<void> {
+    return this.command('resume');
+  }
+
+  /** Sends back what it receives until `check` has settled. */
+  async echoDuring(check: () => Promise<void>): Promise<void> {
+    await this.command('ausrc', 'aubridge,nowhere');
+    await check();
+    await this.command('ausrc', `aufile,${this.folder}/tone.wav`);
+  }
+
+  transfer(number: string): Promise<void> {
+    return this.command('transfer', `sip:${number}@${this.#server}`);
+  }
+
+  async hangUp(): Promise<void> {
+    await this.command('hangup');
+    await this.untilIdle();
+  }
+
+  async untilIdle(): Promise<void> {
+    await waitFor(`every call of ${this.extension} has had a BYE`, () => {
+      const byes = this.program.output.matchAll(/^BYE sip[^]*?^Call-ID: (\S+)/gm);
+      const ended = new Set([...byes].map(([, callId]) => callId));
+      return (
+        ended.size >= countPrinted(this.program, ESTABLISHED) || notYet(this.program.output.slice(-1500))
+      );
+    });
+  }
+
+  async #do(command: string, params: string, result: RegExp): Promise<void> {
+    const before = countPrinted(this.program, result);
+    await this.command(command, params);
+    await untilPrinted(this.program, result, before + 1);
   }
 
   async command(command: string, params = ''): Promise<void> {

@@ -15,7 +15,7 @@ import type { MachineInspection } from '#ops/tooling/lab/machine/inspection.js';
 import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import { singleSite, TEST_SLOT } from '#ops/tooling/lab/single-mode.js';
 import { logArchive } from '../daemon-logs.js';
-import { parseExampleCalls } from '../example-calls.js';
+import { parseExampleCalls, withSeatMedia } from '../example-calls.js';
 import { projectRoot } from '../project-files.js';
 import { isSingleMode } from '../single-mode.js';
 
@@ -46,6 +46,8 @@ export interface TestBox {
 
 export interface TestBoxOptions {
   readonly isAllDay?: boolean;
+  /** Gives every seat SRTP, as the product does by default. `CallLab.plugIn` then uses TLS and SRTP. */
+  readonly isEncrypted?: boolean;
   /** Keeps the demo's recording policies, including the notice before a seat rings. */
   readonly hasRecordingPolicy?: boolean;
   /** Routing and telephony configuration to use instead of the example hospital's. */
@@ -86,9 +88,10 @@ export const RELAXED_TIMERS = {
 
 function exampleCallsOf(
   site: Box['site'],
-  { isAllDay, hasRecordingPolicy, demoAgentId }: TestBoxOptions,
+  { isAllDay, hasRecordingPolicy, demoAgentId, isEncrypted = false }: TestBoxOptions,
 ): CallConfigs {
-  const calls = parseExampleCalls(site, isAllDay, hasRecordingPolicy);
+  const example = parseExampleCalls(site, isAllDay, hasRecordingPolicy);
+  const calls = isEncrypted ? withSeatMedia(example, () => 'srtp') : example;
   return demoAgentId === undefined
     ? calls
     : { ...calls, telephony: linkDemoAgent(calls.telephony, demoAgentId) };

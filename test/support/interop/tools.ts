@@ -328,6 +328,10 @@ function installJq(): void {
   run('apt-get', ['install', '-y', '--no-install-recommends', 'jq']);
 }
 
+function installLinphone(): void {
+  run('apt-get', ['install', '-y', '--no-install-recommends', 'linphone-cli']);
+}
+
 function installAudioTools(): void {
   run('apt-get', ['install', '-y', '--no-install-recommends', 'ffmpeg', 'opus-tools']);
 }
@@ -370,6 +374,7 @@ const TOOLS: readonly (readonly [string, string, () => void, string])[] = [
   [LLAMA_SERVER, 'llama.cpp from conda-forge', installLlamaCpp, 'LLAMA_SERVER'],
   [join(MODEL_SERVERS, 'smollm2.gguf'), 'SmolLM2 and a Piper server', installModelServers, 'MODEL_SERVERS'],
   ['/usr/bin/jq', 'jq from Debian', installJq, 'openssl'],
+  ['/usr/bin/linphonec', 'Linphone from Debian', installLinphone, 'LabLinphone'],
   ['/usr/bin/ffmpeg', 'FFmpeg from Debian', installAudioTools, 'ffmpeg'],
   ['/usr/bin/opusdec', 'opus-tools from Debian', installAudioTools, 'opusdec'],
   [GOSOP, 'gosop from Debian 13', installGosop, 'GOSOP'],

@@ -22,6 +22,7 @@ import { HospitalSite, NEEDS, PANEL_AGENT, stories, type StorySite } from './sto
 
 const { box, warnings: serviceFailures } = makeTestBox({
   isAllDay: true,
+  isEncrypted: true,
   hasDemoLogin: true,
   demoAgentId: PANEL_AGENT.id,
   hasPublicListener: true,

@@ -73,6 +73,7 @@ export interface TrafficOptions {
 
 const POLL_INTERVAL_MS = 500;
 const SIP_PORT = 5060;
+const SIP_TLS_PORT = 5061;
 const CARRIER_HZ = 900;
 /** Phone tones lie above the carrier's tone; prompts and music on hold lie below it. */
 const PHONE_HZ_BASE = 1000;
@@ -189,10 +190,10 @@ export class HospitalTraffic {
   }
 
   /** Returns the other service address and then the DR site's, as the carrier and the phones are configured. */
-  #fallbacksOf(first: string): readonly HostPort[] {
+  #fallbacksOf(first: string, port = SIP_PORT): readonly HostPort[] {
     const { addresses, drAddresses } = this.#options;
     const all = [...Object.values(addresses), ...Object.values(drAddresses)];
-    return all.filter((address) => address !== first).map((address) => ({ address, port: SIP_PORT }));
+    return all.filter((address) => address !== first).map((address) => ({ address, port }));
   }
 
   get #hasCallers(): boolean {
@@ -278,21 +279,30 @@ export class HospitalTraffic {
     };
   }
 
+  /** A phone uses TLS if its seat has SRTP. */
+  #portOf(extension: string): number {
+    const seat = this.#options.box.calls.telephony.seats.find((one) => one.extension === extension);
+    return seat?.media === 'srtp' ? SIP_TLS_PORT : SIP_PORT;
+  }
+
   async #startPhone({ extension, dispatchNode = '' }: ControlSeat): Promise<void> {
     const { box, addresses, rng } = this.#options;
     const phones = this.#phones;
     const server = addresses[dispatchNode];
     if (phones === undefined || server === undefined) return;
     const index = Number(extension) % 100;
+    const port = this.#portOf(extension);
+    const isSecure = port === SIP_TLS_PORT;
     await phones.open({
       agent: extension,
       user: extension,
       password: examplePassword(extension),
       address: `${lanOf(box.site)}.${String(PHONES_FIRST_HOST + index)}`,
-      server: { address: server, port: SIP_PORT },
-      fallbacks: this.#fallbacksOf(server),
+      protocol: isSecure ? 'tls' : 'udp',
+      server: { address: server, port },
+      fallbacks: this.#fallbacksOf(server, port),
       hz: this.#hasTones ? PHONE_HZ_BASE + index * 100 : 0,
-      isSecure: extension === '8012',
+      isSecure,
       policy: { kind: 'answer', afterMs: rng.integer(ANSWER_MS.min, ANSWER_MS.max) },
     });
     await phones.register(extension);
@@ -494,7 +504,8 @@ export class HospitalTraffic {
         this.#wrapUps.delete(extension);
         // After a call on the phone's DR line, the agent dials on that line.
         const drAddress = this.#options.drAddresses[node];
-        const code = drAddress === undefined ? '*15*1#' : `sip:*15*1%23@${drAddress}:${String(SIP_PORT)}`;
+        const port = String(this.#portOf(extension));
+        const code = drAddress === undefined ? '*15*1#' : `sip:*15*1%23@${drAddress}:${port}`;
         await this.#dial(extension, code);
       }
     }
