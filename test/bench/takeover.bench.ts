@@ -110,6 +110,8 @@ const AGEING_MS = 10_000;
 const RING_MS_MAX = 1500;
 const HEARD_MS = 2500;
 const GAP_MS = 150;
+/** Slower probes are logged, to tell a phone's timers (500 and 1,500 ms over UDP, RFC 3261 17.1.1.2) from our own delay. */
+const SLOW_INVITE_MS = 50;
 const PROBE_INTERVAL_MS = 40;
 const PROBE_DURATION_MS = 1000;
 const ANSWER_MS_MAX = 8000;
@@ -392,6 +394,11 @@ class TakeoverBench {
       const metric =
         protocol !== 'udp' ? 'inviteDelayStreamMs' : isFirst ? 'inviteDelayMs' : 'inviteDelayLaterMs';
       add(metric, Math.max(0, tookMs - usualMs));
+      if (tookMs - usualMs < SLOW_INVITE_MS) continue;
+      const afterMs = (sentMs - failedMs).toFixed(0);
+      this.#context.log(
+        `slow: ${protocol}, sent ${afterMs} ms after the failure, took ${tookMs.toFixed(0)} ms`,
+      );
     }
     add('unansweredInvites', asked.filter(({ tookMs }) => tookMs === undefined).length);
   }
