@@ -11,7 +11,7 @@ import { projectRoot } from '#test/support/project-files.js';
 import { RunningProgram } from '#test/support/running-program.js';
 import { assert, spec } from '#test/support/spec.js';
 
-const CALL_MS = 45_000;
+const CALL_MS = 60_000;
 
 spec('the demo with real stacks', { deadlineMs: 300_000 }, (it) => {
   it('carries a call from SIPp to an encrypted softphone through a power cut', async (t) => {
@@ -23,10 +23,12 @@ spec('the demo with real stacks', { deadlineMs: 300_000 }, (it) => {
     await phone.dial(`*11*1011*${examplePin('1011')}#`);
     await phone.hangUp();
 
-    const call = `-sn uac ${SERVICE_ADDRESSES.a} -s 01065129000 -d ${String(CALL_MS)} -m 1 -nostdin`;
+    // The demo's own agents at seats 8001 to 8004 have been idle for longer, and take the first calls.
+    const call = `-sn uac ${SERVICE_ADDRESSES.a} -s 01065129000 -d ${String(CALL_MS)} -m 5 -l 5 -nostdin`;
     const own = '-i 10.77.0.20 -p 5090 -mi 10.77.0.20 -rtp_echo';
     const words = ['netns', 'exec', namespaceName(boxId, 'trunk'), 'sipp', ...`${call} ${own}`.split(' ')];
     const sipp = new RunningProgram('ip', words).endWith(t, 'SIGKILL');
+    await phone.program.shows(/Incoming call from/, 30_000);
     await phone.answer();
     // SIPp echoes the audio, so the phone hears its own tone only if both directions work.
     await untilPhoneHears(phone, [phone.hz]);

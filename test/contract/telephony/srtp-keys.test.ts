@@ -20,7 +20,7 @@ function assertOwnKeys(...parties: readonly SipParty[]): void {
   assert.is(new Set(known).size, known.length, 'a key is used for two legs or two directions');
 }
 
-async function ringSeat(lab: SipLab, hz: number, start: (extension: string) => Promise<unknown>) {
+async function ringSeat(lab: SipLab, hz: number, start: (extension: string) => unknown) {
   const extension = lab.takeExtension({ ...PHONE, hz });
   lab.register(extension);
   await start(extension);
@@ -53,10 +53,10 @@ spec('SRTP keys', { deadlineMs: 60_000 }, (it) => {
       };
 
       const first = await consult(1100);
-      await command('cancelTransfer');
+      command('cancelTransfer');
       await lab.untilTalking(patient, agent);
       const second = await consult(1300);
-      await command('completeTransfer');
+      command('completeTransfer');
       await lab.untilTalking(patient, second);
 
       assertOwnKeys(patient, agent, first, second);

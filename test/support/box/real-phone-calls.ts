@@ -13,6 +13,7 @@ import { LabBaresip } from './lab-baresip.js';
 import { LabLinphone, type LinphoneOptions } from './lab-linphone.js';
 import { untilPhoneHears, type RealPhone } from './real-phone.js';
 import {
+  clock,
   isEverythingInSync,
   makeTestBox,
   RELAXED_TIMERS,
@@ -144,6 +145,22 @@ class Scene {
     await Promise.all([this.talks(by), from.untilIdle()]);
   }
 
+  async untilRegisteredSince({ extension }: RealPhone, sinceWallMs: number): Promise<void> {
+    const [survivor = 'a'] = SITE_NODES.filter((node) => this.#box.isOn(node));
+    await waitFor(
+      `${extension} registers again`,
+      async () => {
+        const { phones } = await this.#box.requestCallControl(survivor, 'deviceStatus');
+        const { registrations = [] } = phones?.[`seat-${extension}`] ?? {};
+        const isNew = registrations.some(
+          (one) => one.state === 'usable' && one.registeredWallMs > sinceWallMs,
+        );
+        return isNew || notYet(registrations);
+      },
+      { deadlineMs: 30_000, intervalMs: 200 },
+    );
+  }
+
   /** The patient hangs up, and the BYE must reach the phone. */
   async hangUp(phone: RealPhone): Promise<void> {
     await this.#lab.trunk.command({ do: 'hangUp', call: this.#patient });
@@ -260,7 +277,10 @@ export function specifyFailures(make: string, openPhone: OpenPhone): void {
         const { agent, colleague } = scene;
         await scene.transferAttended(agent, colleague);
         await box.kill(failing);
+        const cutWallMs = clock.wallMs();
         await scene.talks(colleague);
+        // Neither softphone recovers a re-INVITE that it has written to the failed node's connection.
+        if (node === failing) await scene.untilRegisteredSince(colleague, cutWallMs);
         await scene.holdAndResume(colleague);
         await scene.hangUp(colleague);
       };
