@@ -155,7 +155,7 @@ export class SurveysFeature implements Feature {
     const values = method === 'POST' ? readFormValues(body) : undefined;
     const token = path.slice('/s/'.length);
     const page = await this.#links.visit(token, values).catch(() => ({ state: 'unavailable' }) as const);
-    const language = acceptLanguage?.startsWith('en') === true ? 'en' : 'zh';
+    const language = acceptLanguage.startsWith('en') ? 'en' : 'zh';
     const hospital = await readHospitalName(this.#context.store, language).catch(() => '');
     return renderSurveyPage(page, { hospital, language, values: values ?? [] });
   }
