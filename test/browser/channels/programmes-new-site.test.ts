@@ -138,7 +138,8 @@ spec('programmes on a new site', { deadlineMs: 120_000 }, (it, before) => {
     await ui.fill({ 名称: '今日名单' });
     await ui.choose('低分受理科室', '总机');
     await ui.choose('何时加入', '名单');
-    for (const key of ['Backspace', '0', 'Enter']) await page.getByLabel('第几天联系').press(key);
+    await page.locator('.ant-select-selection-item[title="1"] .ant-select-selection-item-remove').click();
+    await ui.field('第几天联系').pressSequentially('0,');
     await ui.submit('保存并启动');
     await ui.click('导入名单', ui.row('今日名单'));
     const patients = [10, 11, 12, 13, 14, 15, 16];
