@@ -311,6 +311,17 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
     }
   });
 
+  it('open an urgent ticket if a flagged pressure is asked again, and is then an emergency', async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    await scene.approve({ ...HYPERTENSION, channels: ['link'] });
+    await enrol(scene, [WANG]);
+    await respond(scene, WANG, '1', '85', '90', '190');
+    assert.equal(
+      (await readTickets()).map(({ head }) => head),
+      ['followUp high reception named', 'followUp urgent reception named'],
+    );
+  });
+
   it('are refused from a nurse who has had no answered call to the patient', async (t) => {
     const scene = await FollowUpScene.open(t, store);
     await store.execute([scene.planAnsweredCall(person(2))], 5000);

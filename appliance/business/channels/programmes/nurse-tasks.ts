@@ -103,7 +103,10 @@ export async function planEscalation(
   { channel, language }: Respondent,
 ): Promise<PlannedTask> {
   const { dataKey, clock } = parts;
-  const id = `follow-up-${contact.id}-${String(contact.answers.length)}`;
+  // A blood pressure that is asked again repeats the number of answers, and must not meet the ID of its first ticket.
+  const firstId = `follow-up-${contact.id}-${String(contact.answers.length)}`;
+  const id =
+    contact.ticketId?.startsWith(firstId) === true ? `${firstId}-${String(contact.revision)}` : firstId;
   const progress = progressOf(contact.plan, contact.answers);
   const text = describe(parts, contact, progress);
   const isEmergency = progress.level === 'emergency';
