@@ -73,9 +73,11 @@ spec('a questionnaire', { deadlineMs: 10_000 }, (it) => {
         ['150', '2'],
         ['remark', 1, 'worrying', '150 mmHg', '选项1'],
       ],
+      [['230'], [undefined, 3, 'emergency', '230 mmHg']],
+      // The second answer was given before a corrected limit made the first an emergency.
       [
         ['230', '1'],
-        [undefined, 3, 'emergency', '230 mmHg'],
+        [undefined, 3, 'emergency', '230 mmHg', '选项0'],
       ],
     ] as const) {
       const answers = values.map((value) => ({ questionId: '', value }));
