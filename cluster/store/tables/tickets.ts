@@ -113,6 +113,8 @@ export const TICKETS_TABLES = defineTables({
       'ALTER TABLE tickets ADD COLUMN is_inferred INTEGER NOT NULL DEFAULT 0',
       `UPDATE tickets SET concerned = department, is_inferred = resolved_wall_ms IS NULL
   WHERE type = 'complaint' AND owner IS NOT NULL AND concerned IS NULL`,
+      `UPDATE tickets SET rated = (SELECT name FROM risk_events JOIN accounts ON account_id = risk_events.subject
+  WHERE event_id = substr(ticket_id, length('risk-') + 1)) WHERE type = 'riskCase'`,
     ],
   },
   tables: {

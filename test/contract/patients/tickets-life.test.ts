@@ -1,4 +1,5 @@
 /** Who may settle a ticket, and the deadlines and the credit of each hand-over (docs/adr/0187). */
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import type { TaskList } from '#appliance/business/patients/tasks/schemas.js';
 import type { FoundTickets, TicketTotal, TicketView } from '#appliance/business/patients/tickets/schemas.js';
 import { FakeClock } from '#cluster/base/clock.js';
@@ -35,7 +36,7 @@ spec("a ticket's life", { deadlineMs: 300_000 }, (it, before) => {
   const start = async (t: TestContext) => {
     await store.execute([['DELETE FROM tickets'], ['DELETE FROM ticket_events']], 20_000);
     const panel = await openTicketPanel(t, store, { clock: new FakeClock({ wallMs: FRIDAY }) });
-    const worker = new BusinessNode(t, store, () => assert.unreachable('this test has no HIS') as never);
+    const worker = new BusinessNode(t, store, createAdapter);
     return {
       panel,
       /** Sessions end as time passes, so the office logs in again. */
