@@ -142,7 +142,7 @@ export class MediaRecovery {
     const agreed = this.#call.agreed(party);
     const answerTo = async (offer: string): Promise<string> => {
       const lastSdp = signalling.lastSentSdp(legId);
-      const hasReturned = this.#returnedLegIds.delete(legId);
+      const hasReturned = this.#returnedLegIds.delete(legId) && this.#call.isHere(legId);
       if (!hasReturned && (lastSdp === undefined || isSameKey(sdp, lastSdp, offer))) return agreed;
       const reinvite = this.reinvite(legId, offer, 0).catch((error: unknown) => {
         this.#call.log.warn({ err: error, leg: legId }, 'the other party did not accept its new media');

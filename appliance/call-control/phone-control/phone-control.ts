@@ -164,7 +164,6 @@ export class PhoneControl {
     if (isOverLimit || !limits.mayTransfer(state)) return 'callLimit';
     if (action === 'consult') {
       if (isHeldAtPhone(leg)) return 'heldAtPhone';
-      if (state.rebuildDueMediaCallId === state.mediaCallId) return 'notConnected';
       consultations.start(seatId, call, leg, planned);
     } else
       call.apply({

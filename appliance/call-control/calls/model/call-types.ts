@@ -349,8 +349,6 @@ export interface CallState {
    * on any node that holds the call.
    */
   readonly rekeyDueMediaCallId?: string;
-  /** While this equals `mediaCallId`, a party's media is elsewhere, and the session must be rebuilt. */
-  readonly rebuildDueMediaCallId?: string;
   /** Set on the consultation call of an attended transfer that an agent has commanded. */
   readonly consultation?: Consultation;
   /** The trigger log entry that last escalated or moved the call. Stored so that it can be undone after a takeover. */

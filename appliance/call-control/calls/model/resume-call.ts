@@ -10,7 +10,6 @@ export function resume(draft: CallDraft): void {
   for (const { legId } of Object.values(ringing)) draft.forget(legId);
   // Unblock only when needed: after a node failure every rtpengine command delays the other calls.
   if (wasSilenced || joining !== undefined) draft.do({ kind: 'unblockMedia' });
-  if (draft.state.rebuildDueMediaCallId === draft.state.mediaCallId) draft.do({ kind: 'rebuildMedia' });
   if (name === 'talking') playToHeld(draft);
   // This leg has had separate media, either while the other parties stayed connected or in another call.
   else if (joining !== undefined && (other !== undefined || isFromAnotherCall(draft.state, joining.leg)))
