@@ -66,6 +66,7 @@ export interface BenchOptions {
   readonly gate?: RequestGate;
   readonly identify?: Identify;
   readonly isCarrier?: (address: string) => boolean;
+  readonly onForeignContact?: (user: string, address: string) => void;
   readonly transactionsMax?: number;
   readonly proxyKey?: Buffer;
   /** Whether TLS is available. By default only UDP and TCP are. */
@@ -139,7 +140,12 @@ export class EngineBench {
       heldMs: options.heldMs ?? 30,
       tryingHeldMs: options.tryingHeldMs ?? 150,
       ...(options.continuity === undefined ? {} : { continuity: options.continuity }),
-      gatekeeper: { gate: options.gate, identify: options.identify, isCarrier: options.isCarrier },
+      gatekeeper: {
+        gate: options.gate,
+        identify: options.identify,
+        isCarrier: options.isCarrier,
+        onForeignContact: options.onForeignContact,
+      },
       ...(options.proxyKey === undefined ? {} : { proxyKey: options.proxyKey }),
     });
   }

@@ -551,7 +551,9 @@ spec('Contact ownership', (it) => {
   const COLLEAGUE = '<sip:bob@192.168.1.7:5060>';
   const on = () => {
     const users = new Map<string, string>();
+    const reported: string[] = [];
     const bench = new EngineBench({
+      onForeignContact: (user, address) => reported.push(`${user} ${address}`),
       settings: { peers: ['10.77.9.9', 'sip.carrier.example'] },
       identify: ({ from }) => users.get(from.uri) ?? /sip:(\w+)@/.exec(from.uri)?.[1],
     });
@@ -565,7 +567,7 @@ spec('Contact ownership', (it) => {
       app.request(`INVITE ${contact.slice(1, -1)}`, {}, SDP);
       return destinationOf(lastSent(bench));
     };
-    return { bench, app, users, register, calledAt };
+    return { bench, reported, app, users, register, calledAt };
   };
 
   it("rejects a Contact at a carrier's host and keeps routing calls to the carrier", () => {
@@ -588,6 +590,13 @@ spec('Contact ownership', (it) => {
     assert.is(calledAt(COLLEAGUE), 'udp 10.77.1.50:5060');
     await bench.advance(316_000);
     assert.is(register(mallory, COLLEAGUE), '200 REGISTER');
+  });
+
+  it('reports the phone whose Contact it has rejected, for the Phones page', () => {
+    const { bench, register, reported } = on();
+    register(bench.phone('bob', 50), COLLEAGUE);
+    register(bench.phone('carol', 66), COLLEAGUE);
+    assert.equal(reported, ['carol 10.77.1.66']);
   });
 
   it('lets a phone keep its Contact after it is assigned to another seat', () => {
