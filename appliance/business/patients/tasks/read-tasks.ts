@@ -202,7 +202,7 @@ export async function readTasks(
     tasks: tasks.filter((task) => task.state === 'mine' || task.parts.some(({ key }) => selected.has(key))),
     total: Number(row['total'] ?? 0),
     open: Number(row['open'] ?? 0),
-    counts: JSON.parse(String(row['counts'] ?? '{}')) as TaskList['counts'],
+    counts: selection.needsTotals ? (JSON.parse(String(row['counts'])) as TaskList['counts']) : {},
     failed,
   };
 }
