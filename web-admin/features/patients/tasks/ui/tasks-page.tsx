@@ -47,7 +47,7 @@ export default function TasksPage(): ReactNode {
           <TaskCard key={own.id} task={own} reload={reload} />
         </Card>
       )}
-      <Flex wrap gap={8}>
+      <Flex wrap gap={8} className="gap-below">
         <Segmented
           value={chosen}
           onChange={(kind) => change({ kind })}
