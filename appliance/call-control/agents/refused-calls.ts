@@ -16,7 +16,7 @@ export class RefusedCalls {
   constructor({ events, seats, clock }: RefusedCallsOptions) {
     events.on('stateChanged', ({ call }) => {
       for (const { target, hasRung } of Object.values(call.ringing))
-        if (target.kind === 'seat' && hasRung === true) this.#rungWallMs.set(target.seatId, clock.wallMs());
+        if (target.kind === 'seat' && hasRung) this.#rungWallMs.set(target.seatId, clock.wallMs());
     });
     // A phone that answers automatically does not ring first.
     events.on('answered', ({ call: { other } }) => {
@@ -24,7 +24,7 @@ export class RefusedCalls {
     });
     events.on('legOver', ({ call, event }) => {
       const leg = call.ringing[event.legId];
-      if (event.kind !== 'failed' || leg?.target.kind !== 'seat' || leg.hasRung === true) return;
+      if (event.kind !== 'failed' || leg?.target.kind !== 'seat' || leg.hasRung) return;
       // A phone that is in a call has every reason to be busy.
       if (seats.isBusy(leg.target.seatId)) return;
       this.#bySeat.set(leg.target.seatId, { status: event.status, atWallMs: clock.wallMs() });
