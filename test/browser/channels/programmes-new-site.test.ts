@@ -153,7 +153,6 @@ spec('programmes on a new site', { deadlineMs: 120_000 }, (it, before) => {
     await ui.submit('完成');
     for (const patient of patients) {
       const phone = await scene.openLink(await scene.untilSms(patient, 'https://m.hospital.example/f/'));
-      assert.match(await phone.locator('h1').innerText(), '示范医院');
       await phone.getByLabel(patient === 10 ? '很不满意' : '非常满意').check();
       await phone.getByRole('button', { name: '继续' }).click();
       await phone.getByText('沟通和解释').waitFor();

@@ -12,6 +12,7 @@ import { dayOf } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { Question } from '#cluster/schema/questionnaire.js';
 import type { StorePort } from '#cluster/store/store-port.js';
+import { withChecksum } from '#firmware-config/load/config-checksum.js';
 import type { ImportResponse } from '#web-admin/http/run-import.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import {
@@ -320,6 +321,13 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
       (await readTickets()).map(({ head }) => head),
       ['followUp high reception named', 'followUp urgent reception named'],
     );
+  });
+
+  it('are given on a page that names the hospital', async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    const settings = withChecksum('settings', { hospital: { zh: '示范医院', en: "St John's" } });
+    await scene.nodes.site.a.admin.store.configVersions.addFirst('settings', settings, 'test');
+    assert.match(await scene.browse('unknown')({}), '<h1>St John&#39;s · Questionnaire</h1>');
   });
 
   it('are refused from a nurse who has had no answered call to the patient', async (t) => {
