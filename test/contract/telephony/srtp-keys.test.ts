@@ -40,10 +40,12 @@ spec('SRTP keys', { deadlineMs: 60_000 }, (it) => {
     it(`stay through a consultation, the return and an attended transfer, with ${name} at the carrier`, async (t) => {
       const lab = await SipLab.open(t);
       const [patient, agent] = await lab.connect({ ...carrier, hz: 450 }, { ...PHONE, hz: 700 });
-      const command = (action: 'consult' | 'cancelTransfer' | 'completeTransfer', number?: string) => {
+      const command = (action: 'consult' | 'cancelTransfer' | 'completeTransfer', number = '') => {
         const { callId = '' } = lab.control.calls.states.at(-1) ?? {};
-        const to = number === undefined ? {} : { to: { number } };
-        return lab.control.phoneControl.execute('seat-8010', { action, callId, ...to });
+        return lab.control.phoneControl.execute(
+          'seat-8010',
+          action === 'consult' ? { action, callId, to: { number } } : { action, callId },
+        );
       };
       const consult = async (hz: number): Promise<SipParty> => {
         const colleague = await ringSeat(lab, hz, (extension) => command('consult', extension));
