@@ -102,8 +102,10 @@ const TICKETS =
   `SELECT created_wall_ms AS wallMs, ticket_id AS contactId, 'ticket' AS kind, 0 AS part, department,
     '' AS agent, status AS outcome,
     iif(channel IN ('call', 'voicemail'), 'voice', iif(${IS_REPORT_CHANNEL}, channel, '')) AS channel /* 'voice' | 'sms' | 'chat' | '' */,
-    iif(EXISTS (SELECT 1 ${missedDeadlines('response')}), 0, responded_wall_ms <= response_due_wall_ms) AS response /* number | null */,
-    iif(EXISTS (SELECT 1 ${missedDeadlines('resolution')}), 0, resolved_wall_ms <= resolution_due_wall_ms) AS resolution /* number | null */
+    iif(EXISTS (SELECT 1 ${missedDeadlines('response')}), 0,
+      iif(responded_wall_ms IS NULL, iif(escalation >= 1, 0, NULL), responded_wall_ms <= response_due_wall_ms)) AS response /* number | null */,
+    iif(EXISTS (SELECT 1 ${missedDeadlines('resolution')}), 0,
+      iif(resolved_wall_ms IS NULL, iif(escalation >= 2, 0, NULL), resolved_wall_ms <= resolution_due_wall_ms)) AS resolution /* number | null */
   FROM tickets WHERE created_wall_ms BETWEEN ?1 AND ?2` as const;
 
 type TicketRow = ResultRow<typeof TICKETS>;
