@@ -22,7 +22,8 @@ import { findMention, listPublic } from '#appliance/business/telephony/phone-boo
 import { advance, openDialogue } from '#appliance/business/patients/assistant/model/dialogue.js';
 import { parseJsonMessage } from '#appliance/business/patients/connectors/mapped/json.js';
 import { findText } from '#appliance/business/patients/connectors/mapped/sql/column-text.js';
-import { findWrittenTime } from '#cluster/base/written-time.js';
+import { findPhoneField } from '#cluster/base/written-phones.js';
+import { findDailyHours, findWrittenTime } from '#cluster/base/written-time.js';
 import { parseXml, selectTexts } from '#appliance/business/patients/connectors/mapped/xml.js';
 import { HisError } from '#appliance/business/patients/connectors/his-adapter.js';
 import { readEvents } from '#appliance/business/patients/connectors/hl7/read-events.js';
@@ -54,7 +55,7 @@ import {
   requestsPrivacy,
 } from '#appliance/business/telephony/sip-traces/model/mask-messages.js';
 import { redactMessage } from '#appliance/sip-engine/observability/redact-message.js';
-import { readCallee } from '#cluster/rules/callees/model/read-callee.js';
+import { readCallee, withoutHarmlessWords } from '#cluster/rules/callees/model/read-callee.js';
 import { findAnswer, indexArticle } from '#cluster/rules/knowledge/model/find-answer.js';
 import { SAMPLE_ARTICLES } from '#cluster/rules/knowledge/model/sample-articles.js';
 import { matchAllWords, matchSubject } from '#cluster/rules/knowledge/model/search-terms.js';
@@ -184,6 +185,13 @@ export const READERS: Readonly<Record<string, Reader>> = {
   'spoken answers': prose([100, 500], '嗯那个比较满意的|一百三十五点五', (text) =>
     Object.values(CALL_QUESTIONS).map((question) => readSpokenAnswer(question, { text }, readings)),
   ),
+  'harmless words of a callee': prose(
+    [500],
+    '没有头晕也不头痛|过半个小时再打吧|我爸刚出去了',
+    withoutHarmlessWords,
+  ),
+  'phone fields': prose([500], '010-65123456-801/|(010) 6512 3456 转 12 ', findPhoneField),
+  'opening hours': prose([200], '上午8:00-12:00 ', findDailyHours),
   'follow-up answers': prose([1000], '都很好，谢谢', reportsNothing),
   triage: prose(
     [60, 1000],
