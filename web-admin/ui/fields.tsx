@@ -63,7 +63,7 @@ function PhoneInput({ value, onChange, ...props }: InputProps): ReactNode {
       onBlur={() => setTyped('')}
       onChange={(event) => {
         setTyped(event.target.value);
-        onChange?.({ ...event, target: { ...event.target, value: read(event.target.value) } });
+        onChange?.({ ...event, target: { value: read(event.target.value) } as HTMLInputElement });
       }}
     />
   );

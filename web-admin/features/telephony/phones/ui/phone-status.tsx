@@ -1,6 +1,7 @@
 /** Shows where a phone is registered, what it is, and whatever keeps it from registering or ringing. */
 import { Tag } from 'antd';
 import { useMemo, type ReactNode } from 'react';
+import { lookupBy } from '#cluster/base/lookup-by.ts';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
@@ -17,15 +18,16 @@ interface Verdicts {
   readonly strangers: readonly PhoneCause[];
 }
 
+const listRequests = lookupBy(({ mac }: DeviceRequest) => [mac]);
+
 export function usePhoneVerdicts(phones: readonly Phone[], requests: readonly DeviceRequest[]): Verdicts {
   const { data: statuses } = useDeviceStatus();
   return useMemo(() => {
     if (statuses === undefined) return { verdicts: new Map(), strangers: [] };
     const sources = listSourceCauses(statuses);
-    const byMac = Map.groupBy(requests, ({ mac }) => mac);
     const verdicts = new Map(
       phones.map(({ id, mac = '' }) => {
-        const provisionedAt = byMac.get(mac)?.map(({ address }) => address) ?? [];
+        const provisionedAt = listRequests(requests, mac).map(({ address }) => address);
         return [id, judgePhone(id, statuses, sources, provisionedAt)];
       }),
     );

@@ -15,7 +15,7 @@ import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
-import { PhoneCheckButton } from '../../phone-check/ui/phone-check-dialog.tsx';
+import { PhoneCheckButton } from './phone-check-dialog.tsx';
 import type { Credentials, DeviceRequest, DevicesView } from '../schemas.ts';
 import type { PhoneVerdict } from '../model/judge-phone.ts';
 import { VENDORS } from '../model/vendors.ts';

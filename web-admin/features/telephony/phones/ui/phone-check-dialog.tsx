@@ -1,13 +1,15 @@
 /** "Check this phone": tells the installer what to do next, and names the setting behind each failure. */
 import { Button, Flex, Modal, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import type { StepResult } from '../schemas.ts';
+
+type StepResult = NonNullable<ApiResponse<'GET /api/phones/:id/check'>['run']>['steps'][number];
 
 interface Props {
   readonly phone: { readonly id: string; readonly extension: string };
