@@ -53,6 +53,11 @@ export async function bookAtCampus(site: Site): Promise<void> {
   assert.is(site.listAudited(/^campusesChanged/).length, 3);
 
   await site.serve('campus-2', `+86${CALLER.phones[0]!}`);
+  const search = page.locator('.desk-finder input[role=combobox]');
+  await search.fill('东院区 xnk 明天');
+  await page.locator('.desk-finder .ant-segmented-item-selected', { hasText: '东院区' }).waitFor();
+  await page.locator('.desk-finder button[aria-pressed=true]', { hasText: '心内科' }).waitFor();
+  await search.fill('');
   await page.locator('.desk-finder').getByText('东院区').first().click();
   await page.locator('.desk-week tr', { hasText: '陈明' }).waitFor({ state: 'detached' });
   await see(agent, '.desk-week', '高翔');

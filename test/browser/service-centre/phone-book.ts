@@ -115,7 +115,7 @@ export async function reachWard(site: Site): Promise<void> {
   const search = page.locator('.directory input');
   const options = page.locator('.directory [role=option]');
   await search.fill('bas');
-  await options.filter({ hasText: /病案室.*已下班$/ }).waitFor();
+  await options.filter({ hasText: /病案室.*外线号码 01065126301.*已下班$/ }).waitFor();
   await search.fill('xnkbf');
   await options.filter({ hasText: '东院区心内科病区' }).waitFor();
   assert.is(await options.count(), 2);

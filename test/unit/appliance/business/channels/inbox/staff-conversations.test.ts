@@ -56,6 +56,8 @@ async function open(t: TestContext, { conversation, senders = ['agent'], smsStat
 }
 
 const ORDINARY = { emergency_wall_ms: null, callback: null };
+/** The patient has asked to be called, so a reply is enough to end the conversation and leave the emergency open. */
+const TO_CALL = { conversation: { callback: 'requested' } };
 const NEEDS_OUTCOME = 'PANEL_BAD_REQUEST, active';
 
 cases(
@@ -81,16 +83,32 @@ cases(
     return [code, await read('SELECT state FROM conversations'), entry].filter(Boolean).join(', ');
   },
   [
-    ['closes an emergency after a reply', {}, 'ended, emergency conversation li'],
-    ['needs an outcome without a reply', { senders: [] }, NEEDS_OUTCOME],
-    ["needs an outcome after the patient's next message", { senders: ['agent', 'patient'] }, NEEDS_OUTCOME],
-    ['needs an outcome if the patient writes at that moment', { meanwhile: 'writes' }, NEEDS_OUTCOME],
+    ['needs an outcome although the agent has replied', {}, NEEDS_OUTCOME],
+    ['needs an outcome without a reply', { ...TO_CALL, senders: [] }, NEEDS_OUTCOME],
+    [
+      "needs an outcome after the patient's next message",
+      { ...TO_CALL, senders: ['agent', 'patient'] },
+      NEEDS_OUTCOME,
+    ],
+    [
+      'needs an outcome if the patient writes at that moment',
+      { ...TO_CALL, meanwhile: 'writes' },
+      NEEDS_OUTCOME,
+    ],
     ['needs an outcome in the queue', { conversation: { state: 'queued' } }, 'PANEL_BAD_REQUEST, queued'],
     ...['failed', 'expired', 'cancelled', 'optedOut', 'limited'].map(
       (smsState) =>
-        [`needs an outcome if the SMS of the reply is ${smsState}`, { smsState }, NEEDS_OUTCOME] as const,
+        [
+          `needs an outcome if the SMS of the reply is ${smsState}`,
+          { ...TO_CALL, smsState },
+          NEEDS_OUTCOME,
+        ] as const,
     ),
-    ['counts an SMS that is on its way', { smsState: 'sent' }, 'ended, emergency conversation li'],
+    [
+      'counts an SMS that is on its way as a reply',
+      { ...TO_CALL, smsState: 'sent' },
+      'ended, emergency open',
+    ],
     ['records an outcome', { senders: [], outcome: 'helped' }, 'ended, emergency helped li'],
     [
       'records none if a colleague has taken it',
@@ -142,7 +160,7 @@ cases(
   },
   [
     ['gets an emergency from the queue', { conversation: { state: 'queued', agent: null } }, 'active 2'],
-    ['gets an emergency without a reply', { senders: [] }, 'active 2'],
+    ['gets an emergency without a reply', { ...TO_CALL, senders: [] }, 'active 2'],
     ['gets no emergency that is being answered', {}, 'CONVERSATION_CHANGED'],
     [
       'gets no ordinary conversation',
