@@ -54,9 +54,9 @@ const withTasks = (parts: string, condition: string): string =>
   matching AS NOT MATERIALIZED (SELECT * FROM task WHERE ${condition})`;
 
 const IS_OWN = `cause IN (SELECT cause FROM task_claims, viewer WHERE account = viewer.id AND state = 'taken' AND wall_ms > claimed_since)`;
-/** SQLite computes only the tables that a query uses, so this one groups nothing. */
-const BY_KEYS = `SELECT kind, id, cause, party FROM part WHERE ${IS_OWN} OR kind || '.' || id IN ${LISTED}`;
-const PAGE = `SELECT kind, id, cause, party FROM grouped WHERE ${IS_OWN}
+/** The two FROM clauses of the selection. SQLite computes only the tables that a query uses, so the first groups nothing. */
+const BY_KEYS = `part WHERE ${IS_OWN} OR kind || '.' || id IN ${LISTED}`;
+const PAGE = `grouped WHERE ${IS_OWN}
   OR task IN (SELECT task FROM matching ORDER BY is_urgent DESC, is_routine, wall_ms, task LIMIT ? OFFSET ?)`;
 const ROWS = `(SELECT json_group_array(kind || '.' || id) FROM selected) AS selected,
   (SELECT json_group_array(json_array(kind, id)) FROM part WHERE cause IN (SELECT cause FROM selected
@@ -141,7 +141,8 @@ function planQuery(
     conditions.map(([sql]) => sql).join(' AND '),
   );
   return [
-    `${tables}, selected AS MATERIALIZED (${selected}) SELECT ${needsTotals ? `${ROWS}, ${TOTALS}` : ROWS}`,
+    `${tables}, selected AS MATERIALIZED (SELECT kind, id, cause, party FROM ${selected})
+      SELECT ${needsTotals ? `${ROWS}, ${TOTALS}` : ROWS}`,
     account.accountId,
     nowOf(context.clock) - CLAIM_MS,
     JSON.stringify(listColleagues(reader)),

@@ -31,7 +31,12 @@ async function openTraffic(t: TestContext, extension: string) {
   };
   const seats = [{ extension, dispatchNode: 'a', state: 'wrapUp' }];
   const traffic = new HospitalTraffic({
-    box: { site: exampleSite(), isOn: () => true, requestCallControl: () => seats } as unknown as Box,
+    box: {
+      site: exampleSite(),
+      calls: { telephony: { seats } },
+      isOn: () => true,
+      requestCallControl: () => seats,
+    } as unknown as Box,
     startFarm: async () => farm as unknown as UaFarm,
     settings: { callsPerMinute: 1, talkMsMean: 0, nodes: ['a'] },
     addresses: { a: '10.77.0.11' },
