@@ -122,6 +122,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
     otherTests: [
       'test/contract/patients/tickets.test.ts',
       'test/contract/patients/tickets-departments.test.ts',
+      'test/contract/patients/tickets-life.test.ts',
     ],
   },
   campuses: {
@@ -169,10 +170,17 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/business/patients/patient-index/stored-time.ts',
       'appliance/business/patients/tasks/model/merge-tasks.ts',
       'appliance/business/patients/tasks/model/results.ts',
+      'appliance/business/patients/tasks/read-tasks.ts',
+      'appliance/business/patients/voicemail/missed-calls.ts',
       'cluster/rules/appointments/model/change-text.ts',
       'cluster/rules/appointments/model/visit-time.ts',
       'cluster/rules/questionnaires/model/',
       'cluster/tabular/match-headings.ts',
+    ],
+    otherTests: [
+      'test/contract/channels/programme-answers.test.ts',
+      'test/contract/channels/programme-call.test.ts',
+      'test/contract/patients/tasks.test.ts',
     ],
   },
   'opt-out': {
@@ -184,6 +192,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/business/channels/sms/opt-out-replies.ts',
       'appliance/business/channels/sms/opt-outs.ts',
     ],
+    otherTests: ['test/contract/channels/programme-answers.test.ts'],
   },
   'automated-calls': {
     sources: [

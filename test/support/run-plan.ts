@@ -111,7 +111,7 @@ export function planRun(sources: readonly string[], options: RunOptions): RunPla
 
   // All stories run in one process, so that they share one lab site.
   const stories = selected.filter((source) => source.startsWith(STORIES));
-  const site = { ...plan(STORIES), compiled: STORIES_MAIN, args: stories.map(outputOf) };
+  const site = { ...plan(STORIES, LONG_TIMEOUT_MS), compiled: STORIES_MAIN, args: stories.map(outputOf) };
   const files = selected.filter((source) => !stories.includes(source)).map((source) => plan(source));
   const processes = files.length > UNBATCHED_FILES_MAX ? combine(files) : files;
   const checks = options.hasStaticChecks

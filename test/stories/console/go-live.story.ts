@@ -18,7 +18,11 @@ story('wardline doctor tests the emergency path during a call, and rings no seat
   const problemsOf = (id: string) => lines.find((line) => line.id === id)!.problems;
   assert.equal([...problemsOf('trunks'), ...problemsOf('emergency'), ...problemsOf('emergencyKey')], []);
   assert.is(state, 'failed');
-  assert.match(problemsOf('phones')[0]!.text, /not registered: 8002, 8003, 8004, 8006,/);
+  const phoneProblems = problemsOf('phones')
+    .map(({ text }) => text)
+    .join('\n');
+  assert.match(phoneProblems, /not registered: 8002, 8003, 8004, 8006,/);
+  assert.match(phoneProblems, /same model as 8001 .* has passed its check/);
   assert.equal(
     (await lab.phones.calls(urgent.extension)).filter(({ isIncoming }) => isIncoming),
     [],
