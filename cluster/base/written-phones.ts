@@ -1,4 +1,5 @@
 /** Reads phone numbers as people write them, for every form, import and interface (ADR 186). Pure. */
+import { maskNumber } from './masks.js';
 import { lowerText } from './plain-text.js';
 
 const FIELD_LENGTH_MAX = 500;
@@ -76,6 +77,15 @@ export function splitPhones(written: string): { readonly numbers: string[]; read
     numbers: [...new Set(numbers)],
     hasUnusable: text !== '' && numbers.length < Math.max(1, candidates.length),
   };
+}
+
+/** Masks each number in the remark of a phone field, and keeps the rest as it is written. */
+export function maskPhonesIn(remark: string): string {
+  return remark.replaceAll(/\d{7,}|\d+(?:[ ().-]+\d{1,6}(?!\d))*/g, (groups) => {
+    const masked = joinDigitGroups(groups).map(maskNumber).join('');
+    let at = 0;
+    return groups.replaceAll(/\d/g, () => masked.charAt(at++));
+  });
 }
 
 export interface PhoneField {

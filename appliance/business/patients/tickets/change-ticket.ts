@@ -9,7 +9,7 @@ import type { Actor } from '../../base/model/actor.js';
 import { normalisePhone } from '../../base/model/directory-lookups.js';
 import { Assignee, type TicketChange, type TicketStep } from './schemas.js';
 import { valueIn } from './model/ticket-forms.js';
-import { withReadPhone } from './read-phone.js';
+import { withMaskedNote, withReadPhone } from './read-phone.js';
 import { loadSla } from './sla.js';
 import type { TicketStatus } from '#cluster/schema/tickets.js';
 import { ticketErrors } from './errors.js';
@@ -226,7 +226,8 @@ async function saveChange(
   Object.assign(columns, await impliedParties(context, actor, ticket, columns));
   const coded = CODED_FIELDS.filter((name) => name in columns && columns[name] !== ticket[name]);
   const detail = Object.fromEntries(coded.map((name) => [name, String(columns[name] ?? '')]));
-  const replaced = edited.flatMap((id) => valueIn(oldFields, id) || []);
+  // Every reader of the ticket sees its history, so a replaced number is masked.
+  const replaced = edited.flatMap((id) => valueIn(withMaskedNote(oldFields), id) || []);
   if (edited.length > 0) {
     columns['fields'] = encryptFields(dataKey, fields);
     detail['fields'] = '';

@@ -25,7 +25,7 @@ export {
 } from './search-tickets.js';
 export { loadSla, readSlaTargets, saveSlaTargets } from './sla.js';
 export { TicketAlarms } from './ticket-alarms.js';
-export { fieldsOf, getTicket, planEvent, summaryOf } from './ticket-store.js';
+export { fieldsFor, getTicket, planEvent, summaryOf } from './ticket-store.js';
 export { readTotals } from './ticket-totals.js';
-export { addComment, noteCall, openTicket, revealPhone, viewTicket } from './tickets.js';
+export { addComment, noteCall, openTicket, revealNumbers, revealPhone, viewTicket } from './tickets.js';
 export { readPresentedNumber } from './presented-number.js';

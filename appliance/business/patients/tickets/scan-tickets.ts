@@ -4,13 +4,15 @@
  */
 import { isOperatingError } from '#cluster/base/errors.js';
 import { foldText } from '#cluster/base/written-text.js';
+import { splitPhones } from '#cluster/base/written-phones.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { conditionOf, matchIdentifier } from './filter-tickets.js';
 import { ticketScopeOf } from './model/ticket-access.js';
-import type { FieldValues } from './model/ticket-forms.js';
+import { PHONE_NOTE, valueIn, type FieldValues } from './model/ticket-forms.js';
+import { withMaskedNote } from './read-phone.js';
 import type { FoundTickets, TicketCursor, TicketFilter } from './schemas.js';
 import type { TicketRow } from './ticket-store.js';
 
@@ -61,16 +63,19 @@ function matchText(
   search: string,
 ): 'matches' | 'differs' | 'unreadable' {
   try {
-    const fields = row.fields === null ? '{}' : dataKey.decrypt('tickets.fields', row.fields);
+    const json = row.fields === null ? '{}' : dataKey.decrypt('tickets.fields', row.fields);
+    const fields = JSON.parse(json) as FieldValues;
+    // Only a whole number matches, because a part of one would undo its mask digit by digit.
+    const { numbers } = splitPhones(valueIn(fields, PHONE_NOTE));
     const parts = [
       dataKey.decrypt('tickets.subject', row.subject),
       dataKey.decrypt('tickets.description', row.description),
-      ...Object.values(JSON.parse(fields) as FieldValues),
+      ...Object.values(withMaskedNote(fields)),
       ...notes.map(({ text }) => dataKey.decrypt('ticket_events.text', text)),
     ];
     const text = foldText(parts.join('\n'));
     const words = foldText(search).split(/\s/);
-    return words.every((word) => text.includes(word)) ? 'matches' : 'differs';
+    return words.every((word) => text.includes(word) || numbers.includes(word)) ? 'matches' : 'differs';
   } catch (error) {
     if (!isOperatingError(error)) throw error;
     return 'unreadable';

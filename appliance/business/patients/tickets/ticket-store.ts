@@ -5,10 +5,11 @@ import type { SqlValue, Statement } from '#cluster/store/store-port.js';
 import type { TicketPriority, TicketStatus } from '#cluster/schema/tickets.js';
 import type { TableRow } from '#cluster/store/table-rows.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
-import { numberFor, type Actor } from '../../base/model/actor.js';
+import { numberFor, seesFullNumbers, type Actor } from '../../base/model/actor.js';
 import { ticketErrors } from './errors.js';
 import { decideAccess, type TicketAccess } from './model/ticket-access.js';
 import type { FieldValues } from './model/ticket-forms.js';
+import { withMaskedNote } from './read-phone.js';
 import type { TicketEvent, TicketStep, TicketSummary } from './schemas.js';
 
 declare module '#cluster/store/table-rows.js' {
@@ -66,6 +67,12 @@ export async function getTicket(
 export function fieldsOf({ dataKey }: DataContext, { fields }: TicketRow): FieldValues {
   const text = fields === null ? '{}' : decryptForDisplay(dataKey, 'tickets.fields', fields);
   return text.startsWith('{') ? (JSON.parse(text) as FieldValues) : { '?': text };
+}
+
+/** Returns the fields as the actor sees them. */
+export function fieldsFor(context: DataContext, { roles }: Actor, row: TicketRow): FieldValues {
+  const fields = fieldsOf(context, row);
+  return seesFullNumbers(roles) ? fields : withMaskedNote(fields);
 }
 
 /** Text that cannot be decrypted is shown as the error code, so that it hides no other ticket. */

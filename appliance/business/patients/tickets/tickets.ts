@@ -9,11 +9,12 @@ import { readAttachments } from './attachments.js';
 import { checkAssignee } from './change-ticket.js';
 import { checkEntered, checkNewType, loadParties } from './forms.js';
 import { isTicketStaff } from './model/ticket-access.js';
+import { PHONE_NOTE, valueIn } from './model/ticket-forms.js';
 import { planOpenTicket } from './open-ticket.js';
 import { TicketRequest, TicketView } from './schemas.js';
 import { withReadPhone } from './read-phone.js';
 import { loadSla } from './sla.js';
-import { fieldsOf, planEvent, readEvents, summaryOf, type TicketRow } from './ticket-store.js';
+import { fieldsFor, fieldsOf, planEvent, readEvents, summaryOf, type TicketRow } from './ticket-store.js';
 
 /** Derives an ID from a client's key. No account can produce the ID of another account's request. */
 function idOf({ accountId }: Actor, requestKey: string): string {
@@ -75,7 +76,7 @@ export async function viewTicket(context: ServiceContext, actor: Actor, row: Tic
     source: row.source ?? '',
     cause: row.cause ?? '',
     concerned: row.concerned ?? '',
-    fields: fieldsOf(context, row),
+    fields: fieldsFor(context, actor, row),
     channel: row.channel,
     contactId: isTicketStaff(actor) ? row.contact_id : null,
     patientName: patientName ?? null,
@@ -89,6 +90,11 @@ export async function viewTicket(context: ServiceContext, actor: Actor, row: Tic
 /** Returns the patient's unmasked number; empty if it is unknown. */
 export function revealPhone({ dataKey }: DataContext, ticket: TicketRow): string {
   return dataKey.decrypt('tickets.phone', ticket.phone);
+}
+
+/** Returns the unmasked number, and the extension and other numbers that are kept beside it. */
+export function revealNumbers(context: DataContext, ticket: TicketRow): Record<'number' | 'note', string> {
+  return { number: revealPhone(context, ticket), note: valueIn(fieldsOf(context, ticket), PHONE_NOTE) };
 }
 
 /** A repeated request adds no second comment. */

@@ -1,6 +1,6 @@
 import type { Actor } from '#appliance/business/base/model/actor.js';
 import {
-  fieldsOf,
+  fieldsFor,
   readAllTickets,
   summaryOf,
   ticketForms,
@@ -31,7 +31,7 @@ export async function openTicketSheet(
   const recordOf = ({ row, notes }: ScannedTicket) => ({
     ...summaryOf(context, actor, row),
     row,
-    fields: fieldsOf(context, row),
+    fields: fieldsFor(context, actor, row),
     reply: notes.findLast(({ kind }) => kind === 'reply')?.text,
   });
   type Line = ReturnType<typeof recordOf>;

@@ -23,6 +23,7 @@ import {
   openTicket,
   readSlaTargets,
   readPresentedNumber,
+  revealNumbers,
   revealPhone,
   saveSlaTargets,
   searchTickets,
@@ -207,11 +208,11 @@ export const routes = {
     summary: "Reveal the patient's phone number; audited",
     access: TICKET_USERS,
     params: ticketParams,
-    response: Type.Object({ number: Type.String() }),
+    response: Type.Object({ number: Type.String(), note: Type.String({ description: 'The extension and other numbers.' }) }),
     async handle({ context, account, params, audit }) {
       const ticket = await getTicket(context, account, params.ticketId, 'read');
       audit('ticketNumberRevealed', ticket.number);
-      return { number: revealPhone(context, ticket) };
+      return revealNumbers(context, ticket);
     },
   }),
   'GET /api/contacts/:contactId/tickets': route({

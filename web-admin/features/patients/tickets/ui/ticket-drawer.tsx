@@ -7,7 +7,7 @@ import {
   isTicketStaff,
   listActions,
 } from '#appliance/business/patients/tickets/model/ticket-access.ts';
-import { nameFields } from '#appliance/business/patients/tickets/model/ticket-forms.ts';
+import { nameFields, PHONE_NOTE, valueIn } from '#appliance/business/patients/tickets/model/ticket-forms.ts';
 import { TEXT_LENGTH_MAX } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
 import type { TicketChange, TicketStep, TicketView } from '#appliance/business/patients/tickets/schemas.ts';
 import { isMasked } from '#cluster/base/masks.ts';
@@ -36,16 +36,19 @@ interface TicketProps {
 
 type DialogName = 'edit' | 'close' | 'assign' | TicketStep['step'];
 
-function Phone({ ticket: { ticketId, phone: number } }: TicketProps): ReactNode {
+function Phone({ ticket: { ticketId, phone: number, fields } }: TicketProps): ReactNode {
   const { t, phone } = useTranslator();
   const { notice, send } = useSubmission();
   const { account } = useSite();
   const [full, setFull] = useState<string>();
+  const [fullNote, setFullNote] = useState('');
+  const hasMaskedNote = valueIn(fields, PHONE_NOTE).includes('*');
   const reveal = (): void => {
     send(
       () => callApi('POST /api/tickets/:ticketId/number', { params: { ticketId } }),
       (answer) => {
         setFull(answer.number);
+        setFullNote(answer.note);
       },
     );
   };
@@ -57,7 +60,8 @@ function Phone({ ticket: { ticketId, phone: number } }: TicketProps): ReactNode 
       ) : (
         <a href={`tel:${full}`}>{phone(full)}</a>
       )}{' '}
-      {full === undefined && isMasked(number) ? (
+      {hasMaskedNote && fullNote}
+      {full === undefined && (isMasked(number) || hasMaskedNote) ? (
         <SmallButton title={t('calls.revealHelp')} onClick={reveal}>
           {t('calls.reveal')}
         </SmallButton>
