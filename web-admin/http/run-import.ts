@@ -92,8 +92,13 @@ export interface ImportResponse<Result> {
 }
 
 type Action = 'add' | 'change' | 'unchanged';
-/** `skipped` is `unchanged` with a reason, which the preview shows. */
-type Planned = Action | { readonly skipped: Readonly<Record<'en' | 'zh', string>> };
+/**
+ * `skipped` is `unchanged` with a reason, which the preview shows. `only` is a `change` that uses just these fields, and the
+ * preview marks the row's other cells.
+ */
+type Planned = Action | { readonly skipped: Readonly<Record<'en' | 'zh', string>> } | { readonly only: readonly string[] };
+
+const NOT_CHANGED = { en: '(not changed)', zh: '（不修改）' };
 
 interface Importer<S extends TObject, Result> extends ListFormat<S> {
   /** Compares the rows with what exists, and changes nothing. Returns an action for each row. */
@@ -173,7 +178,7 @@ async function check<S extends TObject>(layout: Layout, importer: Importer<S, un
       if (badLines.has(row.line)) return [];
       return {
         ...row,
-        ...(typeof action === 'string' ? { action } : { action: 'unchanged' as const, ...action }),
+        ...(typeof action === 'string' ? { action } : { action: 'only' in action ? ('change' as const) : ('unchanged' as const), ...action }),
       };
     }),
   };
@@ -217,6 +222,11 @@ export async function runImport<S extends TObject, Result>(
         : [],
     ),
   );
+  const usedFields = new Map(planned.flatMap((row) => ('only' in row ? [[row.line, row.only] as const] : [])));
+  const showPlanned = (line: number, field: string, cell = ''): string =>
+    cell !== '' && field !== '' && usedFields.get(line)?.includes(field) === false
+      ? NOT_CHANGED[call.body.language ?? 'en']
+      : show(field, cell);
   const count = (wanted: Action): number => planned.filter(({ action }) => action === wanted).length;
   const preview: ImportPreview = {
     ...(await describeFields(call, importer)),
@@ -234,7 +244,7 @@ export async function runImport<S extends TObject, Result>(
       line,
       action: actions.get(line) ?? 'invalid',
       ...reasons.get(line),
-      cells: columns.map((field, at) => show(field, cells[at])),
+      cells: columns.map((field, at) => showPlanned(line, field, cells[at])),
     })),
     problems: problems.slice(0, SHOWN.problems).map(({ line, field, fix }) => ({
       line,

@@ -1,5 +1,6 @@
 /** Changes a ticket with optimistic concurrency, and records each change in its history. */
 import { nowOf } from '#cluster/base/clock.js';
+import { maskNumber } from '#cluster/base/masks.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { partyHashes, decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
@@ -240,7 +241,7 @@ async function saveChange(
     columns[name] = dataKey.encrypt(`tickets.${name}`, after);
     detail[name] = '';
     if (name === 'phone') columns['phone_hash'] = partyHashes(dataKey, after)[0] ?? null;
-    else if (before !== '') replaced.push(before);
+    if (before !== '') replaced.push(name === 'phone' ? maskNumber(before) : before);
   }
   const names = Object.keys(detail);
   if (names.length === 0 && step === undefined) return [];

@@ -163,15 +163,15 @@ export async function importTickets(
         const first = lines.get(id);
         if (first === undefined) lines.set(id, line);
         else report(line, 'reference', fillHint(importHints.repeatedCell, { line: first }));
+        const { phone } = known?.change ?? ticket;
+        if (phone !== undefined && !findPhoneField(phone)) report(line, 'phone', ticketHints.phoneNumber.en);
         if (known !== undefined) {
           if (Object.keys(known.change).length === 0) return 'unchanged';
           if (known.row.status === 'closed' || decideAccess(actor, known.row) !== 'manage')
             report(line, 'subject', ticketHints.takenReference.en);
-          return 'change';
+          return { only: ['reference', 'number', ...Object.keys(known.change)] };
         }
         for (const { path, fix } of findFormProblems(forms, ticket)) report(line, columnOf(path), fix);
-        if (ticket.phone !== undefined && !findPhoneField(ticket.phone))
-          report(line, 'phone', ticketHints.phoneNumber.en);
         if ((ticket.receivedWallMs ?? 0) > nowWallMs) report(line, 'receivedOn', ticketHints.pastDay.en);
         return 'add';
       });
