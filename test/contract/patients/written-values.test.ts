@@ -121,12 +121,58 @@ spec('values as people write them', (it, before) => {
     const tickets = await site.listTickets();
     assert.equal(
       tickets.map(({ fields }) => fields['phone.note']),
-      ['转801', '65123457', '转9'],
+      ['转801', '****3457', '转9'],
     );
     for (const { phone } of tickets) assert.match(phone, /^\+8610(6512|\*{4})3456$/);
     assert.is(tickets[0]?.createdWallMs, Date.parse('2027-01-31T15:30:00+08:00'));
     await site.changeFirst({ phone: '138 0013 8000' });
     assert.equal((await site.listTickets())[0]?.fields, {});
+  });
+
+  it('masks every number of a phone field in the ticket, its export, its history and a search', async (t) => {
+    const site = await start(t);
+    await site.importTickets('标题,电话', '甲,13711113333/13722224444/137 5555 6666');
+    const [ticket] = await site.listTickets();
+    assert.is(ticket?.fields['phone.note'], '137****4444/137 **** 6666');
+    const sheets = readTables((await site.exportTickets()).toString('base64'));
+    assert.not.match(JSON.stringify(sheets), /2222|5555/);
+    const found = async (search: string) =>
+      (await site.user<FoundTickets>('POST', 'tickets/search', { search, searchesText: true })).total;
+    assert.equal([await found('24444'), await found('13722224444')], [0, 1]);
+    const { note } = await site.user<{ note: string }>('POST', `tickets/${ticket!.ticketId}/number`);
+    assert.is(note, '13722224444/137 5555 6666');
+    await site.changeFirst({ phone: '13800138000' });
+    const [changed] = await site.listTickets();
+    assert.not.match(changed!.events.map(({ text }) => text).join(), /1111|2222|5555/);
+  });
+
+  it('stores the corrections that the preview of a known reference shows, and shows no others', async (t) => {
+    const site = await start(t);
+    const send = (row: string) => site.importTickets('编号,标题,电话,优先级', row);
+    const stored = async () =>
+      (await site.listTickets()).map(({ subject, phone, priority }) => [subject, phone.slice(-4), priority]);
+    await send('7,甲,13711113333,normal');
+    const { preview } = await send('7,乙,13711114444,high');
+    assert.equal(await stored(), [['乙', '4444', 'normal']]);
+    assert.equal(preview.rows[0]?.cells.slice(0, 4), ['7', '乙', '13711114444', '(not changed)']);
+    await send('7,乙,13711115555,normal');
+    assert.equal(await stored(), [['乙', '5555', 'normal']]);
+    assert.equal(placesOf(await send('7,乙,问护士站,normal')), ['2:phone']);
+    await site.changeFirst({ phone: '13711116666' });
+    const old = await send('7,丙,13711115555,normal');
+    assert.equal(await stored(), [['丙', '6666', 'normal']]);
+    assert.is(old.preview.rows[0]?.cells[2], '(not changed)');
+  });
+
+  it('keeps the missed response deadline of an old case that is then sent to a department', async (t) => {
+    const site = await start(t);
+    await site.importTickets('标题,受理日期', '甲,2027-01-25');
+    const { ticketId, revision, responseDueWallMs } = (await site.listTickets())[0]!;
+    const step = { revision, step: 'dispatch', department: 'pharmacy', text: '' };
+    assert.is((await site.user('POST', `tickets/${ticketId}/steps`, step)).httpStatus, 200);
+    const [sent] = await site.listTickets();
+    assert.is(sent?.responseDueWallMs, responseDueWallMs);
+    assert.ok(sent!.respondedWallMs! > responseDueWallMs);
   });
 
   it('requires, stores and exports a field with the ID constructor', async (t) => {

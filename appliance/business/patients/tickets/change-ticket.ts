@@ -120,7 +120,7 @@ async function impliedParties(
 async function dueColumns(
   context: ServiceContext,
   ticket: TicketRow,
-  { department = ticket.department, priority = ticket.priority }: TicketChange,
+  { department = ticket.department, priority = ticket.priority, status = ticket.status }: TicketChange,
   isHandOver: boolean,
 ): Promise<Columns> {
   if (!isHandOver && (priority === ticket.priority || !isUnresolved(ticket.status))) return {};
@@ -132,7 +132,8 @@ async function dueColumns(
       : decideReprioritisedDue([ticket.priority, priority], dueWallMs, newDueWallMs, nowWallMs);
   return {
     resolution_due_wall_ms: choose(ticket.resolution_due_wall_ms, due.resolutionDueWallMs),
-    ...(ticket.responded_wall_ms === null && {
+    // A change that is itself the response is judged by the deadline that it has met or missed.
+    ...(status === 'open' && {
       response_due_wall_ms: choose(ticket.response_due_wall_ms, due.responseDueWallMs),
     }),
     ...(isHandOver && { arrived_wall_ms: nowWallMs, escalation: 0 }),

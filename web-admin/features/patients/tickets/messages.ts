@@ -31,6 +31,7 @@ export const messages = {
   'tickets.responseDue': { en: 'Respond by', zh: '受理时限' },
   'tickets.resolutionDue': { en: 'Resolve by', zh: '办结时限' },
   'tickets.met': { en: 'met', zh: '按时' },
+  'tickets.missedEarlier': { en: 'an earlier deadline was missed', zh: '此前曾超时' },
   'tickets.missed': { en: 'missed', zh: '超时' },
   'tickets.channel': { en: 'Channel', zh: '渠道' },
   'tickets.patient': { en: 'Patient', zh: '患者' },

@@ -2,7 +2,7 @@
 import type { Role } from '#cluster/schema/roles.js';
 import type { TicketStatus } from '#cluster/schema/tickets.js';
 import { AGENT_ROLES } from '../../../base/model/roles.js';
-import type { TicketSummary } from '../schemas.js';
+import type { TicketEvent, TicketSummary } from '../schemas.js';
 
 /** Agents and supervisors are limited to their departments. Only `AGENT_ROLES` may change a ticket. */
 export const TICKET_READERS = [...AGENT_ROLES, 'complianceOfficer'] as const satisfies readonly Role[];
@@ -24,4 +24,20 @@ export const isUnresolved = (status: TicketStatus): boolean => status === 'open'
 export function findDueWallMs(ticket: TicketSummary): number | undefined {
   if (ticket.status === 'open') return ticket.responseDueWallMs;
   return ticket.status === 'inProgress' ? ticket.resolutionDueWallMs : undefined;
+}
+
+/**
+ * Judges the deadline of a stage. Undefined while there is nothing to say.
+ * @returns `missedEarlier` if only the deadline of an earlier hand-over was missed.
+ */
+export function decideDeadlineResult(
+  stage: 'response' | 'resolution',
+  dueWallMs: number,
+  doneWallMs: number | null,
+  events: readonly Pick<TicketEvent, 'detail'>[],
+): 'met' | 'missed' | 'missedEarlier' | undefined {
+  if (doneWallMs === null) return undefined;
+  if (doneWallMs > dueWallMs) return 'missed';
+  const details = events.flatMap(({ detail }) => detail);
+  return details.some(({ name, value }) => name === 'stage' && value === stage) ? 'missedEarlier' : 'met';
 }

@@ -8,7 +8,7 @@ import {
   listActions,
 } from '#appliance/business/patients/tickets/model/ticket-access.ts';
 import { nameFields, PHONE_NOTE, valueIn } from '#appliance/business/patients/tickets/model/ticket-forms.ts';
-import { TEXT_LENGTH_MAX } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
+import { decideDeadlineResult, TEXT_LENGTH_MAX } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
 import type { TicketChange, TicketStep, TicketView } from '#appliance/business/patients/tickets/schemas.ts';
 import { isMasked } from '#cluster/base/masks.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
@@ -76,16 +76,15 @@ function Facts({ ticket }: TicketProps): ReactNode {
   const { forms, nameOf } = useTicketForms();
   const { settings } = useSite();
   const time = (wallMs: number): string => minuteText(wallMs, settings.zone);
-  const target = (dueWallMs: number, doneWallMs: number | null): ReactNode => (
-    <>
-      {time(dueWallMs)}{' '}
-      {doneWallMs === null ? null : (
-        <span className={doneWallMs > dueWallMs ? 'bad-text' : 'hint'}>
-          {t(doneWallMs > dueWallMs ? 'tickets.missed' : 'tickets.met')}
-        </span>
-      )}
-    </>
-  );
+  const target = (stage: 'response' | 'resolution', dueWallMs: number, doneWallMs: number | null): ReactNode => {
+    const result = decideDeadlineResult(stage, dueWallMs, doneWallMs, ticket.events);
+    return (
+      <>
+        {time(dueWallMs)}{' '}
+        {result && <span className={result === 'met' ? 'hint' : 'bad-text'}>{t(`tickets.${result}`)}</span>}
+      </>
+    );
+  };
   const facts: readonly (readonly [string, ReactNode])[] = [
     [t('ticketField.type'), nameOf('type', ticket.type)],
     [
@@ -102,8 +101,8 @@ function Facts({ ticket }: TicketProps): ReactNode {
       .filter((name) => ticket[name] !== '')
       .map((name) => [t(`ticketField.${name}`), nameOf(name, ticket[name])] as const),
     ...nameFields(forms, ticket, language),
-    [t('tickets.responseDue'), target(ticket.responseDueWallMs, ticket.respondedWallMs)],
-    [t('tickets.resolutionDue'), target(ticket.resolutionDueWallMs, ticket.resolvedWallMs)],
+    [t('tickets.responseDue'), target('response', ticket.responseDueWallMs, ticket.respondedWallMs)],
+    [t('tickets.resolutionDue'), target('resolution', ticket.resolutionDueWallMs, ticket.resolvedWallMs)],
   ];
   return (
     <dl className="ticket-facts">
