@@ -88,6 +88,11 @@ export function maskPhonesIn(remark: string): string {
   });
 }
 
+/** Whether a number begins like a Chinese mobile number, but has 9, 10 or 12 digits. */
+export function isMistypedMobile(written: string): boolean {
+  return /^((\+|00)86)?1[3-9](\d{7,8}|\d{10})$/.test(lowerText(written).replaceAll(/[ ().-]/g, ''));
+}
+
 export interface PhoneField {
   /** What is dialled: the first number, which may be an internal one. */
   readonly number: string;
@@ -102,7 +107,7 @@ export function findPhoneField(written: string): PhoneField | undefined {
   const text = lowerText(written).replace(/^(0\d{2,3})\//, '$1-');
   const found = scan(text);
   const first = found.find(({ number }) => /^\+?\d{3,20}$/.test(number));
-  if (first === undefined || text.search(INCOMPLETE) >= 0) return undefined;
+  if (first === undefined || isMistypedMobile(first.number) || text.search(INCOMPLETE) >= 0) return undefined;
   const others = found
     .filter((one) => one.run === first.run && one !== first)
     .map(({ number, extension }) => [number, extension].filter(Boolean).join('-'));

@@ -20,7 +20,7 @@ const DATE = /^((?:19|20)\d\d)(?:(\d\d)(\d\d)| ?[-/.年] ?(\d\d?) ?[-/.月] ?(\d
 const WEEKDAY = /^ ?\(?(?:周|星期)[一二三四五六日天]\)?/;
 const CLOCK = /^(\d\d?)(?:[:点时](?:(\d\d?)(?:[:分](?:(\d\d?)(?:\.\d+|秒)?)?)?)?)$/;
 const COMPACT_CLOCK = /^(\d\d)(\d\d)(?:(\d\d)(?:\.\d+|\d{3})?)?$/;
-const HALF_OF_DAY = /凌晨|早上|上午|中午|下午|晚上?|[ap]\.?m\.?/i;
+const HALF_OF_DAY = /凌晨|早[上晨]?|上午|中午|下午|傍?晚上?|[ap]\.?m\.?/i;
 const OFFSET = /^(.+?) ?(?:Z|([+-])(0\d|1[0-4])(?::?([0-5]\d))?)$/;
 /** Java and .NET serialise a time as milliseconds since 1970. */
 const EPOCH = /^(1\d{12})$|^\/Date\((-?\d{1,13})(?:[+-]\d{4})?\)\/$/;
@@ -36,7 +36,7 @@ function findClock(text: string): number | undefined {
   if (half === '' || Number(hour) > 12) return ms > DAY_MS ? undefined : ms;
   // 晚上12点 and 晚上1点 may be on this date or on the next.
   if (half.startsWith('晚') && Number(hour) % 12 < 5) return undefined;
-  const isLate = half === '中午' ? Number(hour) % 12 < 3 : /^[下晚p]/i.test(half);
+  const isLate = half === '中午' ? Number(hour) % 12 < 3 : /^[下傍晚p]/i.test(half);
   return (ms % NOON_MS) + (isLate ? NOON_MS : 0);
 }
 
@@ -51,6 +51,7 @@ function findPeriod(text: string): readonly [startMs: number, endMs: number] | u
   return start < end ? [start, end] : undefined;
 }
 
+export const ALL_DAY = /全天|24 ?(?:小时|hours|h)/gi;
 const WRITTEN_CLOCK = String.raw`(?:${HALF_OF_DAY.source})? ?\d\d?(?:[:点时](?:\d\d分?|半)?)?(?: ?[ap]\.?m\.?)?`;
 const WRITTEN_PERIOD = new RegExp(
   String.raw`(${WRITTEN_CLOCK} ?(?:--?|[~至到]) ?${WRITTEN_CLOCK})(?!\d)[\s,;、/和]*`,
@@ -62,7 +63,7 @@ const WRITTEN_PERIOD = new RegExp(
  * @returns The periods as `HH:MM`, or undefined unless every character is understood.
  */
 export function findDailyHours(written: string): { from: string; to: string }[] | undefined {
-  const text = plainText(written);
+  const text = plainText(written).replaceAll(ALL_DAY, '00:00-24:00');
   const matches = [...text.matchAll(WRITTEN_PERIOD)];
   const clockOf = (ms: number): string =>
     ms === DAY_MS ? '24:00' : new Date(ms).toISOString().slice(11, 16);

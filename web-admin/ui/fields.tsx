@@ -17,7 +17,7 @@ import {
   type SwitchProps,
 } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { findPlainPhone } from '#cluster/base/written-phones.ts';
+import { findPlainPhone, isMistypedMobile } from '#cluster/base/written-phones.ts';
 import { useTexts } from './i18n.tsx';
 
 interface FieldProps extends Pick<FormItemProps, 'label' | 'extra'> {
@@ -69,9 +69,18 @@ function PhoneInput({ value, onChange, ...props }: InputProps): ReactNode {
   );
 }
 
-export const TextField = fieldOf<InputProps>((props) =>
-  props.inputMode === 'tel' ? <PhoneInput {...props} /> : <Input {...props} />,
-);
+const PlainField = fieldOf<InputProps>((props) => <Input {...props} />);
+const PhoneField = fieldOf<InputProps>((props) => <PhoneInput {...props} />);
+
+export function TextField(props: With<InputProps>): ReactNode {
+  const t = useTexts();
+  if (props.inputMode !== 'tel') return <PlainField {...props} />;
+  const validator = (_: unknown, text: string | null = ''): Promise<void> =>
+    isMistypedMobile(text ?? '') ? Promise.reject(new Error(t('common.mobileLength'))) : Promise.resolve();
+  // The rule waits for the submission, because every mobile number is too short while it is being typed.
+  return <PhoneField {...props} rules={[...(props.rules ?? []), { validator, validateTrigger: [] }]} />;
+}
+
 export const TextAreaField = fieldOf<GetProps<typeof Input.TextArea>>((props) => (
   <Input.TextArea {...props} />
 ));

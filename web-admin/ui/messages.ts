@@ -284,6 +284,7 @@ export const shellMessages = {
   'selection.stopped': { en: 'Stopped, because the dialog was closed.', zh: '对话框已关闭，未继续处理。' },
   'selection.noMatch': { en: 'Nothing matches the search', zh: '没有符合条件的记录' },
 
+  'common.mobileLength': { en: 'A mobile number has 11 digits', zh: '手机号码应为 11 位' },
   'login.needed': { en: 'This field is required', zh: '此项为必填项' },
 
   'records.all': { en: 'No more records', zh: '没有更多记录' },

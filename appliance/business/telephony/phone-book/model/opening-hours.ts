@@ -3,7 +3,7 @@ import { closedUntil, isOpen, type BusinessHours } from '#cluster/base/business-
 import { localTimeOf } from '#cluster/base/calendar.js';
 import { departmentHours, type CalendarEntry } from '#cluster/base/hospital-calendar.js';
 import { lowerText } from '#cluster/base/plain-text.js';
-import { findDailyHours } from '#cluster/base/written-time.js';
+import { ALL_DAY, findDailyHours } from '#cluster/base/written-time.js';
 
 const WEEK = [1, 2, 3, 4, 5, 6, 7];
 const DAY = '[一二三四五六日天]';
@@ -20,7 +20,7 @@ function inOneSpelling(written: string): string {
     .replaceAll(/工作日|weekdays/g, '周一-五')
     .replaceAll(/周末|weekends/g, '周六-日')
     .replaceAll(/每[天日]|daily/g, '周一-日')
-    .replaceAll(/全天|24 ?(?:小时|hours|h)/g, '00:00-24:00')
+    .replaceAll(ALL_DAY, '00:00-24:00')
     .replace(/^00:00-24:00$/, '周一-日 $&');
 }
 
