@@ -101,10 +101,19 @@ export interface PhoneField {
   readonly remark: string;
 }
 
+/** In 65126406/07, the digits after the slash replace the end of the number. No extension is that short. */
+function withWholeNumbers(text: string): string {
+  const shortened = /(\+?\d[\d ().-]+\d)(?<!\b(?:19|20)\d\d)((?:\/\d\d?(?=$|[/ (,;、]))+)/g;
+  return text.replaceAll(shortened, (_, groups: string, endings: string) => {
+    const number = joinDigitGroups(groups).at(-1) ?? '';
+    return groups + endings.replaceAll(/\d+/g, (ending) => number.slice(0, -ending.length) + ending);
+  });
+}
+
 /** Reads a field that holds one number, and loses nothing of it. Undefined if it has no number, or an incomplete one. */
 export function findPhoneField(written: string): PhoneField | undefined {
   if (written.length > FIELD_LENGTH_MAX) return undefined;
-  const text = lowerText(written).replace(/^(0\d{2,3})\//, '$1-');
+  const text = withWholeNumbers(lowerText(written).replace(/^(0\d{2,3})\//, '$1-'));
   const found = scan(text);
   const first = found.find(({ number }) => /^\+?\d{3,20}$/.test(number));
   if (first === undefined || isMistypedMobile(first.number) || text.search(INCOMPLETE) >= 0) return undefined;
