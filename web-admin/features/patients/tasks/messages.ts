@@ -42,7 +42,7 @@ export const messages = {
   },
   'taskState.unreserved': { en: 'Not reserved', zh: '未领取' },
   'taskState.mine': { en: 'Yours', zh: '我已领取' },
-  'taskState.later': { en: 'Given back', zh: '刚退回，稍后再试' },
+  'taskState.later': { en: 'Try again later', zh: '稍后再试' },
   'taskState.quiet': { en: 'Outside the contact hours', zh: '不在联系时段' },
   'taskState.busy': { en: 'On the line', zh: '通话或回拨中' },
   'taskState.taken': { en: 'Taken by {name}', zh: '{name} 已领取' },
