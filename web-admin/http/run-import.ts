@@ -96,7 +96,10 @@ type Action = 'add' | 'change' | 'unchanged';
  * `skipped` is `unchanged` with a reason, which the preview shows. `only` is a `change` that uses just these fields, and the
  * preview marks the row's other cells.
  */
-type Planned = Action | { readonly skipped: Readonly<Record<'en' | 'zh', string>> } | { readonly only: readonly string[] };
+type Planned =
+  | Action
+  | { readonly skipped: Readonly<Record<'en' | 'zh', string>> }
+  | { readonly only: readonly string[] };
 
 const NOT_CHANGED = { en: '(not changed)', zh: '（不修改）' };
 
@@ -178,7 +181,9 @@ async function check<S extends TObject>(layout: Layout, importer: Importer<S, un
       if (badLines.has(row.line)) return [];
       return {
         ...row,
-        ...(typeof action === 'string' ? { action } : { action: 'only' in action ? ('change' as const) : ('unchanged' as const), ...action }),
+        ...(typeof action === 'string'
+          ? { action }
+          : { action: 'only' in action ? ('change' as const) : ('unchanged' as const), ...action }),
       };
     }),
   };
@@ -222,7 +227,9 @@ export async function runImport<S extends TObject, Result>(
         : [],
     ),
   );
-  const usedFields = new Map(planned.flatMap((row) => ('only' in row ? [[row.line, row.only] as const] : [])));
+  const usedFields = new Map(
+    planned.flatMap((row) => ('only' in row ? [[row.line, row.only] as const] : [])),
+  );
   const showPlanned = (line: number, field: string, cell = ''): string =>
     cell !== '' && field !== '' && usedFields.get(line)?.includes(field) === false
       ? NOT_CHANGED[call.body.language ?? 'en']

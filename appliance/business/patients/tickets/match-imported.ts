@@ -60,7 +60,9 @@ export async function matchImported(
     if (!isSameNumber(directory(), number, decryptForDisplay(dataKey, 'tickets.phone', row.phone)))
       return wasReplaced(row, maskNumber(number));
     const note = noteOf(found);
-    return ['', valueIn(fieldsOf(context, row), PHONE_NOTE)].includes(note) || wasReplaced(row, maskPhonesIn(note));
+    return (
+      ['', valueIn(fieldsOf(context, row), PHONE_NOTE)].includes(note) || wasReplaced(row, maskPhonesIn(note))
+    );
   };
   return rows.map((given) => {
     const own = byNumber.get(Number(given.number));

@@ -208,7 +208,10 @@ export const routes = {
     summary: "Reveal the patient's phone number; audited",
     access: TICKET_USERS,
     params: ticketParams,
-    response: Type.Object({ number: Type.String(), note: Type.String({ description: 'The extension and other numbers.' }) }),
+    response: Type.Object({
+      number: Type.String(),
+      note: Type.String({ description: 'The extension and other numbers.' }),
+    }),
     async handle({ context, account, params, audit }) {
       const ticket = await getTicket(context, account, params.ticketId, 'read');
       audit('ticketNumberRevealed', ticket.number);

@@ -8,7 +8,10 @@ import {
   listActions,
 } from '#appliance/business/patients/tickets/model/ticket-access.ts';
 import { nameFields, PHONE_NOTE, valueIn } from '#appliance/business/patients/tickets/model/ticket-forms.ts';
-import { decideDeadlineResult, TEXT_LENGTH_MAX } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
+import {
+  decideDeadlineResult,
+  TEXT_LENGTH_MAX,
+} from '#appliance/business/patients/tickets/model/ticket-rules.ts';
 import type { TicketChange, TicketStep, TicketView } from '#appliance/business/patients/tickets/schemas.ts';
 import { isMasked } from '#cluster/base/masks.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
@@ -76,7 +79,11 @@ function Facts({ ticket }: TicketProps): ReactNode {
   const { forms, nameOf } = useTicketForms();
   const { settings } = useSite();
   const time = (wallMs: number): string => minuteText(wallMs, settings.zone);
-  const target = (stage: 'response' | 'resolution', dueWallMs: number, doneWallMs: number | null): ReactNode => {
+  const target = (
+    stage: 'response' | 'resolution',
+    dueWallMs: number,
+    doneWallMs: number | null,
+  ): ReactNode => {
     const result = decideDeadlineResult(stage, dueWallMs, doneWallMs, ticket.events);
     return (
       <>

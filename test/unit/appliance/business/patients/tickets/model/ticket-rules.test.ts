@@ -6,7 +6,12 @@ spec('the result of a resolution deadline', (it) => {
     ['An unresolved ticket has none', null, [], undefined],
     ['A resolution at the deadline meets it', 100, [], 'met'],
     ['A later resolution misses it', 101, [], 'missed'],
-    ['A deadline that was missed before a hand-over is not shown as met', 99, ['resolution'], 'missedEarlier'],
+    [
+      'A deadline that was missed before a hand-over is not shown as met',
+      99,
+      ['resolution'],
+      'missedEarlier',
+    ],
     ['A late response does not count against the resolution', 99, ['response'], 'met'],
   ] as const)
     it(title, () => {
