@@ -14,12 +14,12 @@ const NOW_WALL_MS = Date.parse('2027-02-01T10:00:00+08:00');
 
 let store: StorePort;
 
-async function start(t: TestContext) {
+async function start(t: TestContext, roles = ['operations', 'dutyManager'], departments?: readonly string[]) {
   await resetStore(store);
   for (const table of ['tickets', 'ticket_events']) await store.execute([[`DELETE FROM ${table}`]], 20_000);
   const panel = await openTicketPanel(t, store, { clock: new FakeClock({ wallMs: NOW_WALL_MS }) });
   panel.answers.set('reachNumbers', {});
-  const user = await panel.user(['operations', 'dutyManager']);
+  const user = await panel.user(roles, departments);
   const upload = (path: string, file: string | Buffer) =>
     importFile((body) => user('POST', path, body), file);
   const listTickets = async () => {
@@ -121,7 +121,7 @@ spec('values as people write them', (it, before) => {
     const tickets = await site.listTickets();
     assert.equal(
       tickets.map(({ fields }) => fields['phone.note']),
-      ['转801', '****3457', '转9'],
+      ['转801', '65123457', '转9'],
     );
     for (const { phone } of tickets) assert.match(phone, /^\+8610(6512|\*{4})3456$/);
     assert.is(tickets[0]?.createdWallMs, Date.parse('2027-01-31T15:30:00+08:00'));
@@ -130,7 +130,7 @@ spec('values as people write them', (it, before) => {
   });
 
   it('masks every number of a phone field in the ticket, its export, its history and a search', async (t) => {
-    const site = await start(t);
+    const site = await start(t, ['supervisor'], ['reception']);
     await site.importTickets('标题,电话', '甲,13711113333/13722224444/137 5555 6666');
     const [ticket] = await site.listTickets();
     assert.is(ticket?.fields['phone.note'], '137****4444/137 **** 6666');
