@@ -34,6 +34,8 @@ import { storeSettings } from '#test/support/panel/store-settings.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { query } from '#test/support/store/sample-rows.js';
+import { waitFor } from '#test/support/wait.js';
 
 const ADDRESS = 'https://m.hospital.example';
 const SHOTS = join(projectRoot, 'artefacts/panel-shots');
@@ -86,6 +88,14 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
     answers.set('directory', { ...EXAMPLE_DIRECTORY, departments: exampleRouting.departments, agents });
     await live.refreshDirectory();
     await seedPanel(pages.panel, 'surveys');
+    await waitFor(
+      'the business process has counted the answers',
+      async () => {
+        await node.tick();
+        return (await query(store, 'SELECT 1 FROM programme_untallied LIMIT 1')).length === 0;
+      },
+      { deadlineMs: 30_000 },
+    );
     await pages.goTo('surveys');
     await pages.setLanguage('en');
     await pages.show({});

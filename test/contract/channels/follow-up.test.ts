@@ -224,6 +224,7 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     });
     await scene.sendAdt('A03', LI);
     const { read, post } = await takeCall(scene);
+    await store.execute([scene.planAnsweredCall(LI)], 5000);
     await post('verify', { digits: LI.birth });
     await post('answer', { questionId: 'systolic', value: '92' });
     assert.match((await post('answer', { questionId: 'diastolic', value: '98' })).body, 'Ask for both again');
