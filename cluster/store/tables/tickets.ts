@@ -111,6 +111,8 @@ export const TICKETS_TABLES = defineTables({
     82: [
       // No user has entered `concerned`: it is the department to which the complaint was sent.
       'ALTER TABLE tickets ADD COLUMN is_inferred INTEGER NOT NULL DEFAULT 0',
+      // `supervisor` for a complaint on a site without a complaints office.
+      'ALTER TABLE tickets ADD COLUMN settler TEXT',
       `UPDATE tickets SET concerned = department, is_inferred = resolved_wall_ms IS NULL
   WHERE type = 'complaint' AND owner IS NOT NULL AND concerned IS NULL`,
       `UPDATE tickets SET rated = (SELECT name FROM risk_events JOIN accounts ON account_id = risk_events.subject

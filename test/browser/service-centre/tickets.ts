@@ -31,6 +31,7 @@ async function setUpWard({ admin }: Site, webhookUrl: string): Promise<void> {
 
   await admin.open('tickets');
   await admin.click('类型与字段');
+  await choose(admin, '投诉管理科室', '总机');
   await admin.click('添加字段', admin.page.locator('.ticket-type').last());
   await admin.fill({ 字段名称: '故障类别', '选项（不填则为文字）': '水电、空调、' });
   await admin.field('必填').check();

@@ -1,15 +1,16 @@
 /** Draws the life of a ticket from any source, in which users of every role try any step (docs/adr/0187). */
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import type { FoundTickets } from '#appliance/business/patients/tickets/schemas.js';
 import type { TicketRow } from '#appliance/business/patients/tickets/ticket-store.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
 import type { Rng } from '#cluster/base/rng.js';
 import { TICKET_PRIORITIES, TICKET_STATUSES } from '#cluster/schema/tickets.js';
-import { resetStore } from '#test/support/business/business-node.js';
+import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
 import { assert, spec } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import { planTicket } from '#test/support/tickets/plan-calls.js';
-import { open } from '#test/support/tickets/ticket-requests.js';
+import { open, setOffice } from '#test/support/tickets/ticket-requests.js';
 import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 
 const LIVES = 40;
@@ -33,9 +34,13 @@ type Person = (typeof PEOPLE)[number] & { readonly user: User };
 const ownerOf = ({ owner, department }: TicketRow): string => owner ?? department;
 const isUnresolved = (row: TicketRow): boolean => row.resolved_wall_ms === null;
 
-function isParty({ departments }: Person, { concerned, owner, department }: TicketRow): boolean {
+/** For a complaint, it does not trust the stored owner: it knows the site's office, which is empty if there is none. */
+function isParty({ role, departments }: Person, row: TicketRow, office: string): boolean {
+  const { type, concerned, owner, department } = row;
   const belongs = (id: string | null): boolean => departments.some((own) => own === id);
-  return belongs(concerned) || (owner !== null && belongs(department) && !belongs(owner));
+  if (belongs(concerned)) return true;
+  if (type !== 'complaint') return owner !== null && belongs(department) && !belongs(owner);
+  return office === '' ? belongs(department) || role === 'agent' : belongs(department) && !belongs(office);
 }
 
 function drawRequest(rng: Rng, revision: number): readonly [method: string, suffix: string, body: object] {
@@ -53,16 +58,18 @@ function drawRequest(rng: Rng, revision: number): readonly [method: string, suff
     { concerned: rng.pick(['', department]) },
     { priority: rng.pick(TICKET_PRIORITIES) },
     { type: rng.pick(['complaint', 'suggestion']) },
+    { type: 'complaint', status: 'closed', rating: 5 },
     { subject: String(revision) },
   ]);
   return ['PATCH', '', { revision, change, ...(rng.fraction() < 0.7 && { reason: '患者撤回' }) }];
 }
 
 /** Whether a user who can act on the ticket finds it in the task list, or in a handler's list. */
-async function isListed(people: readonly Person[], row: TicketRow): Promise<boolean> {
+async function isListed(people: readonly Person[], row: TicketRow, office: string): Promise<boolean> {
   const next = isUnresolved(row) ? row.department : ownerOf(row);
-  // A complaint about the only department that could own it is left to the duty managers.
-  const isOrphan = !isUnresolved(row) && next === row.concerned;
+  // A complaint that its owner must not settle is left to the duty managers.
+  const isOrphan =
+    !isUnresolved(row) && (next === row.concerned || (row.type === 'complaint' && office === ''));
   const wanted = people.filter(({ departments }) => (isOrphan ? '' : next) === departments.join());
   for (const { role, user } of wanted) {
     if (role === 'handler') {
@@ -80,6 +87,7 @@ spec('random lives of a ticket', { deadlineMs: 300_000 }, (it) => {
     await resetStore(store);
     const clock = new FakeClock({ wallMs: Date.parse('2027-01-15T16:00:00+08:00') });
     const panel = await openTicketPanel(t, store, { clock });
+    const worker = new BusinessNode(t, store, createAdapter);
     const people: Person[] = [];
     for (const person of PEOPLE)
       people.push({ ...person, user: await panel.user([person.role], person.departments) });
@@ -105,8 +113,9 @@ spec('random lives of a ticket', { deadlineMs: 300_000 }, (it) => {
         });
         await user('POST', 'tickets/import', { fileBase64, accept: preview.digest });
       },
-      system: (department: string) =>
-        store.execute(
+      // These rows name no parties, like those of release 1.4.
+      async system(department: string) {
+        await store.execute(
           [
             planTicket({
               ticketId: 'system',
@@ -120,20 +129,27 @@ spec('random lives of a ticket', { deadlineMs: 300_000 }, (it) => {
             }),
           ],
           5000,
-        ),
+        );
+        await worker.tick();
+      },
     };
     const seen = new Set<string>();
     for (let life = 0; life < LIVES; life += 1) {
       await store.execute([['DELETE FROM tickets'], ['DELETE FROM ticket_events']], 5000);
+      const office = life % 3 === 2 ? '' : 'complaints';
+      assert.is(await setOffice(withRole('dutyManager'), office), 'ok');
       const source = rng.pick(['form', 'sheet', 'system'] as const);
       await sources[source](rng.pick(DEPARTMENTS));
       let row = await read();
-      const story: unknown[] = [source];
+      const story: unknown[] = [source, office];
       const check = async (): Promise<void> => {
         const told = JSON.stringify([...story, { ...row, subject: '', description: '', phone: '' }]);
         const waitsForCall = row.status === 'resolved' && (row.owner !== null || row.created_by !== '');
-        if (isUnresolved(row) || waitsForCall) assert.ok(await isListed(people, row), `unlisted: ${told}`);
-        assert.ok(row.owner === null || row.owner !== row.concerned, `owned by a party: ${told}`);
+        if (isUnresolved(row) || waitsForCall)
+          assert.ok(await isListed(people, row, office), `unlisted: ${told}`);
+        if (row.type !== 'complaint') return;
+        assert.ok(office === '' || ownerOf(row) === office, `not owned by the office: ${told}`);
+        assert.ok(row.department === office || row.concerned !== null, `concerns no department: ${told}`);
       };
       await check();
       if (row.owner !== null) assert.ok(row.resolution_due_wall_ms > clock.wallMs(), source);
@@ -156,7 +172,9 @@ spec('random lives of a ticket', { deadlineMs: 300_000 }, (it) => {
         const told = JSON.stringify(story);
         assert.ok(httpStatus < 500, told);
         if (httpStatus >= 400) assert.equal(row, before, told);
-        if (isParty(person, before)) {
+        if (row.type === 'complaint' && before.type !== 'complaint' && !isUnresolved(row))
+          assert.not.ok(isParty(person, row, office), `settled as another type: ${told}`);
+        if (isParty(person, before, office)) {
           for (const name of PROTECTED) assert.is(row[name], before[name], `${name}: ${told}`);
           assert.is(ownerOf(row), ownerOf(before), told);
           seen.add(`party ${String(httpStatus < 400)}`);

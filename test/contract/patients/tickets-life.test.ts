@@ -8,7 +8,8 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
-import { attempt, open } from '#test/support/tickets/ticket-requests.js';
+import { planTicket } from '#test/support/tickets/plan-calls.js';
+import { attempt, open, setOffice } from '#test/support/tickets/ticket-requests.js';
 import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 
 const REFUSED = 'TICKET_ACTION_REFUSED';
@@ -21,6 +22,12 @@ const step = (user: User, path: string, name: string, more: object = {}) =>
   attempt(user, 'POST', path, { step: name, text: '说明', ...more });
 const send = (user: User, path: string, department: string) => step(user, path, 'dispatch', { department });
 const view = (user: User, path: string) => user<TicketView>('GET', path);
+const CLOSE = { status: 'closed', rating: 5 };
+
+async function partiesOf(user: User, path: string): Promise<string> {
+  const { httpStatus, owner, concerned } = await view(user, path);
+  return httpStatus === 200 ? `owned by ${owner}, about ${concerned}` : String(httpStatus);
+}
 
 /** Returns the rows of one group as `value count resolved late`. */
 async function totalsOf(user: User, group: TicketTotal['group']): Promise<readonly string[]> {
@@ -34,6 +41,7 @@ async function totalsOf(user: User, group: TicketTotal['group']): Promise<readon
 spec("a ticket's life", { deadlineMs: 300_000 }, (it, before) => {
   let store: StorePort;
   const start = async (t: TestContext) => {
+    await resetStore(store);
     await store.execute([['DELETE FROM tickets'], ['DELETE FROM ticket_events']], 20_000);
     const panel = await openTicketPanel(t, store, { clock: new FakeClock({ wallMs: FRIDAY }) });
     const worker = new BusinessNode(t, store, createAdapter);
@@ -53,7 +61,6 @@ spec("a ticket's life", { deadlineMs: 300_000 }, (it, before) => {
 
   before(async (t) => {
     store = await openTestStore(t);
-    await resetStore(store);
   });
 
   for (const role of ['agent', 'supervisor', 'dutyManager', 'handler'])
@@ -72,17 +79,91 @@ spec("a ticket's life", { deadlineMs: 300_000 }, (it, before) => {
       }
     });
 
-  it('gives a complaint an owner when it is opened directly for the department that it is about', async (t) => {
+  const waysToReception: Record<string, (office: User) => Promise<unknown>> = {
+    'the form': (office) => open(office, { department: 'reception' }),
+    'a form that names reception as the owner': (office) =>
+      open(office, { department: 'reception', owner: 'reception' }),
+    'a transfer': async (office) => attempt(office, 'PATCH', await open(office), { department: 'reception' }),
+    'an import': async (office) => {
+      const fileBase64 = Buffer.from('标题,类型,科室\n多收费,投诉,reception').toString('base64');
+      const { preview } = await office<{ preview: { digest: string } }>('POST', 'tickets/import', {
+        fileBase64,
+      });
+      await office('POST', 'tickets/import', { fileBase64, accept: preview.digest });
+    },
+  };
+  for (const [way, bring] of Object.entries(waysToReception))
+    it(`keeps a complaint with the office when ${way} gives it to a department without a handler`, async (t) => {
+      const { panel, officeAt } = await start(t);
+      const [office, desk] = [await officeAt(FRIDAY), await panel.user(['agent'], ['reception'])];
+      await bring(office);
+      const { tickets } = await desk<FoundTickets>('POST', 'tickets/search', {});
+      const path = `tickets/${tickets[0]!.ticketId}`;
+      assert.is(await attempt(desk, 'PATCH', path, CLOSE, '已解释'), REFUSED);
+      assert.is(await partiesOf(office, path), 'owned by complaints, about reception');
+      assert.is(await step(desk, path, 'reply'), 'ok');
+      assert.is(await attempt(office, 'PATCH', path, CLOSE), 'ok');
+    });
+
+  for (const concerned of ['', 'paediatrics'])
+    it(`gives the office a complaint that a ward registers for itself, about "${concerned}"`, async (t) => {
+      const { panel, officeAt } = await start(t);
+      const [office, ward] = [await officeAt(FRIDAY), await panel.user(['supervisor'], ['paediatrics'])];
+      const path = await open(ward, { department: 'paediatrics', concerned });
+      assert.is(await attempt(ward, 'PATCH', path, CLOSE, '已解释'), REFUSED);
+      assert.is(await partiesOf(office, path), 'owned by complaints, about paediatrics');
+      assert.is(await step(ward, path, 'reply'), 'ok');
+      assert.is((await office<TaskList>('GET', 'tasks')).open, 1);
+    });
+
+  it('does not let a ward turn a ticket that it settles into a complaint', async (t) => {
+    const { panel, officeAt } = await start(t);
+    const [office, ward] = [await officeAt(FRIDAY), await panel.user(['supervisor'], ['paediatrics'])];
+    const path = await open(ward, { type: 'suggestion', department: 'paediatrics' });
+    assert.is(await attempt(ward, 'PATCH', path, { ...CLOSE, type: 'complaint' }), REFUSED);
+    assert.is(await attempt(ward, 'PATCH', path, { type: 'complaint' }), 'ok');
+    assert.is(await partiesOf(office, path), 'owned by complaints, about paediatrics');
+  });
+
+  it('leaves a complaint to a duty manager or supervisor of another department on a site without an office', async (t) => {
     const { panel } = await start(t);
-    const desk = await panel.user(['agent'], ['reception']);
-    const named = await open(desk, { department: 'paediatrics', concerned: 'paediatrics' });
-    const handler = await panel.user(['handler'], ['pharmacy']);
-    const unnamed = await open(desk, { department: 'pharmacy' });
-    for (const path of [named, unnamed]) assert.is((await view(desk, path)).owner, 'reception');
-    assert.is(await step(handler, unnamed, 'reply'), 'ok');
-    assert.is(await attempt(handler, 'PATCH', unnamed, { status: 'closed', rating: 5 }), REFUSED);
-    assert.is(await attempt(desk, 'PATCH', named, { owner: '' }), 'ok');
-    assert.is((await view(desk, named)).owner, 'reception');
+    const manager = await panel.user(['dutyManager']);
+    assert.is(await setOffice(manager, ''), 'ok');
+    const ward = await panel.user(['dutyManager'], ['paediatrics']);
+    const [agent, supervisor] = [
+      await panel.user(['agent'], ['reception']),
+      await panel.user(['supervisor'], ['reception']),
+    ];
+    const own = await open(ward, { department: 'paediatrics', concerned: 'pharmacy' });
+    const sent = await open(agent, { department: 'paediatrics', owner: 'reception' });
+    for (const path of [own, sent]) {
+      assert.is(await step(ward, path, 'reply'), 'ok');
+      assert.is(await attempt(ward, 'PATCH', path, CLOSE), REFUSED);
+    }
+    const tasks = [ward, agent, supervisor, manager].map(
+      async (user) => (await user<TaskList>('GET', 'tasks')).open,
+    );
+    assert.equal(await Promise.all(tasks), [0, 0, 1, 2]);
+    assert.is(await attempt(agent, 'PATCH', sent, CLOSE), REFUSED);
+    assert.is(await attempt(supervisor, 'PATCH', sent, CLOSE), 'ok');
+    assert.is(await attempt(manager, 'PATCH', own, CLOSE), 'ok');
+  });
+
+  it('gives the office a complaint that release 1.4 has stored, and follows a change of the office', async (t) => {
+    const { panel, officeAt, escalate: runJobs } = await start(t);
+    const [office, ward] = [await officeAt(FRIDAY), await panel.user(['supervisor'], ['paediatrics'])];
+    const stored = { ticketId: 'old', type: 'complaint', department: 'paediatrics', createdWallMs: FRIDAY };
+    await store.execute([planTicket(stored)], 5000);
+    const path = 'tickets/old';
+    assert.is(await attempt(ward, 'PATCH', path, CLOSE), REFUSED);
+    await runJobs();
+    assert.is(await partiesOf(office, path), 'owned by complaints, about paediatrics');
+    const manager = await panel.user(['dutyManager']);
+    assert.is(await setOffice(manager, 'nowhere'), 'office');
+    assert.is(await setOffice(manager, 'reception'), 'ok');
+    assert.is(await setOffice(manager, undefined), 'ok');
+    await runJobs();
+    assert.is(await partiesOf(manager, path), 'owned by reception, about paediatrics');
   });
 
   it("is on the office's task list once the department has returned it", async (t) => {

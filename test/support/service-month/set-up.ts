@@ -82,6 +82,13 @@ export const steps: CentreSteps = {
     await addDepartment(operator, WARD);
   },
 
+  'makes the service centre the complaints office': async ({ manager }) => {
+    await manager.open('tickets');
+    await manager.click('类型与字段');
+    await choose(manager, '投诉管理科室', '总机');
+    await manager.submit();
+  },
+
   "connects the wards' PBX": async ({ operator, manager }) => {
     await operator.open('trunks');
     await fillPbx(operator, PBX_ADDRESS);

@@ -1,5 +1,5 @@
 /** Requests about tickets, as the pages send them. */
-import type { TicketView } from '#appliance/business/patients/tickets/schemas.js';
+import type { TicketForms, TicketView } from '#appliance/business/patients/tickets/schemas.js';
 import { assert } from '../spec.js';
 import type { User } from './ticket-site.js';
 
@@ -11,6 +11,16 @@ export async function open(user: User, fields: object = {}): Promise<string> {
   const answer = await user<{ ticketId: string }>('POST', 'tickets', body);
   assert.is(answer.httpStatus, 200, JSON.stringify(answer));
   return `tickets/${answer.ticketId}`;
+}
+
+/** Sets the complaints office as a duty manager. Returns the field of the error, or `ok`. */
+export async function setOffice(manager: User, office: string | undefined): Promise<string> {
+  const { types, sources, causes, version } = await manager<TicketForms & { version: number }>(
+    'GET',
+    'ticket-forms',
+  );
+  const { error } = await manager('PUT', 'ticket-forms', { types, sources, causes, version, office });
+  return error?.fields?.[0]?.path ?? error?.code ?? 'ok';
 }
 
 /** Returns the field or else the code of the error, or `ok`. */

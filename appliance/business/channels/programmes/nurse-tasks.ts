@@ -7,11 +7,12 @@ import type { Statement } from '#cluster/store/store-port.js';
 import { readClinicMap } from '../../patients/access/clinic-map.js';
 import { TEXT_LENGTH_MAX } from '../../patients/tickets/model/ticket-rules.js';
 import { planOpenTicket, type NewTicket } from '../../patients/tickets/open-ticket.js';
+import { loadParties } from '../../patients/tickets/parties.js';
 import { loadSla } from '../../patients/tickets/sla.js';
 import { findTicket, planEvent } from '../../patients/tickets/ticket-store.js';
 import type { Respondent } from './model/step.js';
 import type { Contact } from './contact-store.js';
-import { findConfidant } from './model/anonymity.js';
+import { findConfidant, isRated } from './model/anonymity.js';
 import { isClinical } from './model/plan.js';
 import { CAUTION, LOW_SCORE, TASKS, TO_REVIEW, WITHHELD } from './model/ticket-texts.js';
 import type { FollowUpParts } from './parts.js';
@@ -40,13 +41,20 @@ async function planTicket(
 ) {
   const { plan } = contact;
   const [followed, findDueTimes] = await Promise.all([parts.patients.findContacted(contact), loadSla(parts)]);
-  const department =
-    showsOpinion && !isClinical(plan) ? findConfidant(await readClinicMap(parts), plan) : plan.department;
+  // Only a complaint reads the ticket settings, so that an emergency never depends on them.
+  const rule = ticket.type === 'complaint' ? await loadParties(parts) : undefined;
+  const map = showsOpinion && !isClinical(plan) ? await readClinicMap(parts) : undefined;
+  const confidant = map === undefined ? plan.department : findConfidant(map, plan);
+  // The complaints office sees every complaint, so it must not be a rated department either.
+  const isWithheld = confidant === undefined || (map !== undefined && isRated(map, plan, rule?.office ?? ''));
+  const department = confidant ?? plan.department;
   const statement = planOpenTicket(parts.dataKey, findDueTimes, {
     ...ticket,
-    ...(department === undefined
-      ? { department: plan.department, phone: '', description: WITHHELD }
-      : { department, patientRef: followed?.ref, phone: followed?.number ?? '' }),
+    department,
+    ...rule?.partiesOf({ ...ticket, department }),
+    ...(isWithheld
+      ? { phone: '', description: WITHHELD }
+      : { patientRef: followed?.ref, phone: followed?.number ?? '' }),
     channel: 'followUp',
     createdBy: '',
     createdWallMs: nowOf(parts.clock),

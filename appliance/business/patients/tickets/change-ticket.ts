@@ -15,8 +15,9 @@ import { loadSla } from './sla.js';
 import type { TicketStatus } from '#cluster/schema/tickets.js';
 import { ticketErrors } from './errors.js';
 import { planEscalation, SLA_STAGES } from './escalation.js';
-import { checkEntered, checkNewType, loadParties } from './forms.js';
-import { encryptFields, orNull } from './open-ticket.js';
+import { checkEntered, checkNewType } from './forms.js';
+import { encryptFields } from './open-ticket.js';
+import { loadParties, type PartyRule } from './parties.js';
 import { fieldsOf, planEvent, type NewEvent, type TicketRow } from './ticket-store.js';
 import { decideReprioritisedDue } from './model/hand-over.js';
 import { ticketHints } from './model/hints.js';
@@ -96,25 +97,19 @@ function codedChanges(context: ServiceContext, ticket: TicketRow, change: Ticket
   return columns;
 }
 
-/** Returns the owner and the department concerned, where they follow from the change. */
-async function impliedParties(
-  context: ServiceContext,
-  actor: Actor,
-  ticket: TicketRow,
-  columns: Columns,
-): Promise<Columns> {
-  const { type, department, owner, concerned }: TicketRow = { ...ticket, ...columns };
-  const isBack = department === ticket.owner && !('concerned' in columns);
-  if (isBack || ['type', 'department', 'owner', 'concerned'].every((name) => !(name in columns))) return {};
-  const isInferred = ticket.is_inferred === 1 && !('concerned' in columns);
-  const partiesOf = await loadParties(context, actor);
-  const parties = partiesOf({ type, department, owner: owner ?? '', concerned: concerned ?? '', isInferred });
-  return {
-    owner: orNull(parties.owner),
-    concerned: orNull(parties.concerned),
-    is_inferred: Number(parties.isInferred),
-  };
+/** Returns the parties after a change. An inferred department follows the complaint, except back to its owner. */
+function impliedParties({ columnsOf }: PartyRule, ticket: TicketRow, columns: Columns): Columns {
+  const changed: TicketRow = { ...ticket, ...columns };
+  if ('concerned' in columns) return columnsOf({ ...changed, is_inferred: 0 });
+  const follows = ticket.is_inferred === 1 && 'department' in columns && changed.department !== ticket.owner;
+  return columnsOf(follows ? { ...changed, concerned: null } : changed);
 }
+
+/** Applies the rule first, because `updateParties` leaves out closed tickets and may not have reached an open one. */
+const withParties = (rule: PartyRule, ticket: TicketRow): TicketRow => ({
+  ...ticket,
+  ...rule.columnsOf(ticket),
+});
 
 /** A hand-over starts new deadlines, and so does a new priority. Time that has passed is never counted again. */
 async function dueColumns(
@@ -154,23 +149,30 @@ interface Edit {
  * @returns The names of the fields that have changed. A repeated request changes none.
  * @throws TICKET_CHANGED, TICKET_ACTION_REFUSED, PANEL_BAD_REQUEST
  */
-export function changeTicket(
+export async function changeTicket(
   context: ServiceContext,
   actor: Actor,
   ticket: TicketRow,
   edit: Edit,
 ): Promise<readonly string[]> {
-  const allowed = listActions(actor, ticket);
+  const rule = await loadParties(context, 'readLatest');
+  const placed = withParties(rule, ticket);
+  const allowed = listActions(actor, placed);
   const isAllowed = actionsOfChange(edit.change).every((action) => allowed.includes(action));
-  if (!isAllowed && decideAccess(actor, ticket) !== 'manage') throw ticketErrors.TICKET_ACTION_REFUSED();
+  if (!isAllowed && decideAccess(actor, placed) !== 'manage') throw ticketErrors.TICKET_ACTION_REFUSED();
+  // A department must not settle a ticket under another type, and have it counted as a complaint.
+  const { type = ticket.type, status: nextStatus = ticket.status } = edit.change;
+  const isRetyped = type !== ticket.type && !isUnresolved(nextStatus);
+  if (isRetyped && decideAccess(actor, withParties(rule, { ...ticket, type })) !== 'manage')
+    throw ticketErrors.TICKET_ACTION_REFUSED();
   const { revision, reason = '' } = edit;
   const change = withReadPhone(edit.change);
   const { owner, status } = ticket;
-  if (owner === null || !isUnresolved(status) || isUnresolved(change.status ?? status))
-    return saveChange(context, actor, ticket, { revision, change });
+  if (owner === null || !isUnresolved(status) || isUnresolved(nextStatus))
+    return saveChange(context, actor, ticket, { revision, change, rule });
   if (reason.trim() === '') throw badField('reason', 'the department has not replied', ticketHints.reason.en);
   // The owner takes the ticket back, so that the department gets no credit for it.
-  const recall = { revision, change: { ...change, department: owner } };
+  const recall = { revision, change: { ...change, department: owner }, rule };
   return saveChange(context, actor, ticket, recall, { step: 'recall', text: reason });
 }
 
@@ -201,15 +203,23 @@ export async function takeStep(
 ): Promise<void> {
   const { revision, step } = request;
   if (revision !== ticket.revision) throw ticketErrors.TICKET_CHANGED();
-  if (!listActions(actor, ticket).includes(step)) throw ticketErrors.TICKET_ACTION_REFUSED();
-  await saveChange(context, actor, ticket, { revision, change: changeOfStep(ticket, request) }, request);
+  const rule = await loadParties(context, 'readLatest');
+  if (!listActions(actor, withParties(rule, ticket)).includes(step))
+    throw ticketErrors.TICKET_ACTION_REFUSED();
+  await saveChange(
+    context,
+    actor,
+    ticket,
+    { revision, change: changeOfStep(ticket, request), rule },
+    request,
+  );
 }
 
 async function saveChange(
   context: ServiceContext,
   actor: Actor,
   ticket: TicketRow,
-  { revision, change }: Edit,
+  { revision, change, rule }: Edit & { readonly rule: PartyRule },
   step?: { readonly step: NewEvent['kind']; readonly text: string },
 ): Promise<readonly string[]> {
   const { store, dataKey, nextId, clock } = context;
@@ -225,7 +235,7 @@ async function saveChange(
     const filled = (edited.length > 0 || 'type' in columns) && { fields };
     await checkEntered(context, { type: ticket.type, ...values, ...filled }, oldFields);
   }
-  Object.assign(columns, await impliedParties(context, actor, ticket, columns));
+  Object.assign(columns, impliedParties(rule, ticket, columns));
   const coded = CODED_FIELDS.filter((name) => name in columns && columns[name] !== ticket[name]);
   const detail = Object.fromEntries(coded.map((name) => [name, String(columns[name] ?? '')]));
   // Every reader of the ticket sees its history, so a replaced number is masked.

@@ -1,6 +1,7 @@
 /**
- * The background work of tickets: SLA escalation, and a ticket for each voicemail message. Every serving node does both.
- * Each write is one conditional transaction, so it takes effect once however many nodes send it, or die while sending it.
+ * The background work of tickets: SLA escalation, the owners of complaints, and a ticket for each voicemail message.
+ * Every serving node does all three. Each write is one conditional transaction, so it takes effect once
+ * however many nodes send it, or die while sending it.
  */
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { IDLE, type Job } from '#cluster/jobs/job.js';
@@ -8,6 +9,7 @@ import { decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { planEscalation, SLA_STAGES } from './escalation.js';
 import { planOpenTicket } from './open-ticket.js';
+import { updateParties } from './parties.js';
 import { loadSla } from './sla.js';
 import { voicemailTicketId } from '#cluster/schema/tickets.js';
 import type { Feature, FeatureContext } from '../../base/feature.js';
@@ -39,6 +41,12 @@ export class TicketsFeature implements Feature {
   get jobs(): readonly Job[] {
     return [
       { name: 'ticket-escalation', scope: 'site', topics: ['tickets'], run: () => this.#escalateAll() },
+      {
+        name: 'ticket-parties',
+        scope: 'site',
+        topics: ['config_versions'],
+        run: () => updateParties(this.#context),
+      },
       {
         name: 'voicemail-tickets',
         scope: 'site',

@@ -3,8 +3,8 @@ import { nowOf } from '#cluster/base/clock.js';
 import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { normalisePhone } from '../../base/model/directory-lookups.js';
-import { loadParties } from './forms.js';
 import { planOpenTicket } from './open-ticket.js';
+import { loadParties } from './parties.js';
 import { withReadPhone } from './read-phone.js';
 import type { TicketRequest } from './schemas.js';
 import { loadSla } from './sla.js';
@@ -27,7 +27,7 @@ export async function openImported(
 ): Promise<void> {
   const { store, dataKey, directory, clock } = context;
   const findDueTimes = await loadSla(context, 'readLatest');
-  const partiesOf = await loadParties(context, actor);
+  const { partiesOf } = await loadParties(context, 'readLatest');
   const savedWallMs = nowOf(clock);
   for (let at = 0; at < tickets.length; at += BATCH) {
     const batch = tickets

@@ -15,6 +15,7 @@ export { ticketForms } from './forms.js';
 export { matchImported } from './match-imported.js';
 export { openImported } from './import-tickets.js';
 export { planOpenTicket, type NewTicket } from './open-ticket.js';
+export { loadParties } from './parties.js';
 export { readAllTickets, type ScannedTicket } from './scan-tickets.js';
 export {
   listCallerTickets,

@@ -23,6 +23,8 @@ export interface NewTicket {
   readonly concerned?: string | undefined;
   /** No user has entered `concerned`. */
   readonly isInferred?: boolean;
+  /** See `Parties`. A complaint takes all its parties from `loadParties`. */
+  readonly settler?: string;
   readonly fields?: FieldValues | undefined;
   readonly channel: TicketChannel;
   /** The ID of the call or other contact. */
@@ -78,6 +80,7 @@ export function planOpenTicket(
     cause: orNull(ticket.cause),
     concerned: orNull(ticket.concerned),
     is_inferred: Number(ticket.isInferred === true),
+    settler: orNull(ticket.settler),
     fields: encryptFields(dataKey, ticket.fields),
     channel: ticket.channel,
     contact_id: ticket.contactId ?? null,

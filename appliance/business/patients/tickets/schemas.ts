@@ -51,6 +51,8 @@ export const TicketForms = Type.Object({
   ),
   sources: listOf(Type.Object(entry, strict)),
   causes: listOf(Type.Object(entry, strict)),
+  /** The complaints office, or empty for none. An edit without it keeps the saved one. See `officeOf`. */
+  office: Type.Optional(optionalId),
 });
 export type TicketForms = Static<typeof TicketForms>;
 
@@ -60,7 +62,7 @@ const fields = {
   department,
   /** An account ID. */
   assignee: optionalId,
-  /** The department that follows the ticket while another has it, and calls the patient back. */
+  /** The department that follows the ticket while another has it, and calls the patient back. For a complaint it is the complaints office. */
   owner: optionalId,
   source: optionalId,
   cause: optionalId,
@@ -144,6 +146,9 @@ export const TicketView = frozen(
     source: Type.String(),
     cause: Type.String(),
     concerned: Type.String(),
+    settler: Type.String({
+      description: '`supervisor` for a complaint on a site without a complaints office, and otherwise empty.',
+    }),
     fields: Type.Record(Type.String(), Type.String()),
     channel: Type.String({ description: 'call, chat, sms, voicemail or manual' }),
     contactId: nullable(Type.String()),

@@ -9,6 +9,7 @@ import { findCallPatient, type AgentCall } from '../access/index.js';
 import { conditionOf, DUE, matchIdentifier } from './filter-tickets.js';
 import {
   decideAccess,
+  isSupervisor,
   isTicketStaff,
   listActions,
   ticketScopeOf,
@@ -128,7 +129,8 @@ const CATEGORY = "iif(status <> 'resolved' AND created_by = '' AND channel <> 'r
 
 /**
  * Selects the tickets for the task list: every unresolved one, and a resolved one that waits for its follow-up call. A ticket
- * that Wardline has opened needs that call only if it was sent to another department. A party has a task only while it must reply.
+ * that Wardline has opened needs that call only if it was sent to another department or awaits a supervisor.
+ * A party has a task only while it must reply.
  */
 export function selectTicketsToCall(actor: Actor): Statement {
   const since = 'COALESCE(resolved_wall_ms, created_wall_ms)';
@@ -136,10 +138,11 @@ export function selectTicketsToCall(actor: Actor): Statement {
       phone_hash, ${NEXT_DEPARTMENT}, ${CATEGORY}, status <> 'resolved' AND priority = 'urgent', ${since}, ${since},
       iif(department = ${NEXT_DEPARTMENT}, assignee, NULL)
     FROM tickets INDEXED BY tickets_unclosed WHERE status <> 'closed' AND (? IS NULL OR ${NEXT_DEPARTMENT} IN ${LISTED})
-      AND (status <> 'resolved' OR owner IS NOT NULL OR (type <> 'voicemail' AND created_by <> '')) AND rated IS NOT ?
-      AND (IFNULL(concerned, '') NOT IN ${LISTED} OR (status <> 'resolved' AND department IN ${LISTED}))`;
+      AND (status <> 'resolved' OR owner IS NOT NULL OR settler IS NOT NULL OR (type <> 'voicemail' AND created_by <> '')) AND rated IS NOT ?
+      AND ((status <> 'resolved' AND department IN ${LISTED})
+        OR (IFNULL(concerned, '') NOT IN ${LISTED} AND (settler IS NULL OR (? AND department NOT IN ${LISTED}))))`;
   const [scope, own] = [scopeParameterOf(actor), JSON.stringify(actor.departments)];
-  return [sql, scope, scope, actor.name, own, own];
+  return [sql, scope, scope, actor.name, own, own, Number(isSupervisor(actor)), own];
 }
 
 /** Reads some of the tickets that `selectTicketsToCall` has selected. */

@@ -52,20 +52,25 @@ export async function saveSlaTargets({ store }: DataContext, targets: readonly S
     await store.write(targets.map((one) => [sql, one.priority, one.responseMinutes, one.resolutionMinutes]));
 }
 
+/** @param read A user's request must see what was saved a moment ago. */
+export async function readHospital(
+  { store }: DataContext,
+  read: 'readReplica' | 'readLatest',
+): Promise<Hospital> {
+  const [routing] = await store[read]([HOSPITAL]);
+  return { departments: [], numbers: [], ...(JSON.parse(routing?.hospital ?? '{}') as Partial<Hospital>) };
+}
+
 /**
  * Reads the targets and the business hours. Only an urgent ticket's time also runs while its department is closed.
  * @param read A user's request must see targets that were saved a moment ago.
  */
 export async function loadSla(
-  { store, timeZone }: DataContext,
+  context: DataContext,
   read: 'readReplica' | 'readLatest' = 'readReplica',
 ): Promise<FindDueTimes> {
-  const [targets, [routing]] = await Promise.all([store[read]([TARGETS]), store[read]([HOSPITAL])]);
-  const hospital = {
-    departments: [],
-    numbers: [],
-    ...(JSON.parse(routing?.hospital ?? '{}') as Partial<Hospital>),
-  };
+  const { store, timeZone } = context;
+  const [targets, hospital] = await Promise.all([store[read]([TARGETS]), readHospital(context, read)]);
   return (department, priority, fromWallMs) => {
     const target = targets.find((one) => one.priority === priority) ?? DEFAULT_SLA_TARGETS[priority];
     const hours = priority === 'urgent' ? undefined : departmentHours(hospital, department);

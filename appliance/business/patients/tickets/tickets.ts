@@ -7,10 +7,11 @@ import { normalisePhone } from '../../base/model/directory-lookups.js';
 import { findCallPatient, findName, type AgentCall } from '../access/index.js';
 import { readAttachments } from './attachments.js';
 import { checkAssignee } from './change-ticket.js';
-import { checkEntered, checkNewType, loadParties } from './forms.js';
+import { checkEntered, checkNewType } from './forms.js';
 import { isTicketStaff } from './model/ticket-access.js';
 import { PHONE_NOTE, valueIn } from './model/ticket-forms.js';
 import { planOpenTicket } from './open-ticket.js';
+import { loadParties } from './parties.js';
 import { TicketRequest, TicketView } from './schemas.js';
 import { withReadPhone } from './read-phone.js';
 import { loadSla } from './sla.js';
@@ -41,7 +42,7 @@ export async function openTicket(
   checkAssignee(context, assignee, { type, department });
   const patient = call && (await findCallPatient(context, call));
   const findDueTimes = await loadSla(context, 'readLatest');
-  const partiesOf = await loadParties(context, actor);
+  const { partiesOf } = await loadParties(context, 'readLatest');
   // The content is part of the ID, so that text which was edited before a retry is not dropped as a duplicate.
   const ticketId = idOf(actor, JSON.stringify(request));
   const open = planOpenTicket(dataKey, findDueTimes, {
@@ -77,6 +78,7 @@ export async function viewTicket(context: ServiceContext, actor: Actor, row: Tic
     cause: row.cause ?? '',
     concerned: row.concerned ?? '',
     fields: fieldsFor(context, actor, row),
+    settler: row.settler ?? '',
     channel: row.channel,
     contactId: isTicketStaff(actor) ? row.contact_id : null,
     patientName: patientName ?? null,

@@ -1,6 +1,7 @@
 /** The sample tickets of the lab's demo hospital. The patients and events are invented. */
 import type { DataContext } from '#appliance/business/base/context.js';
 import {
+  loadParties,
   loadSla,
   planEvent,
   planOpenTicket,
@@ -51,7 +52,7 @@ const SAMPLES: readonly Sample[] = [
   {
     type: 'complaint',
     priority: 'high',
-    department: 'reception',
+    department: 'complaints',
     subject: '重复扣费 Charged twice',
     description: '患者在自助机缴挂号费时被扣款两次，要求退费。',
     ageMinutes: 1500,
@@ -188,6 +189,7 @@ async function addSamples(context: Context, prefix: string, samples: readonly Sa
   ]);
   if (first.length > 0) return;
   const findDueTimes = await loadSla(context, 'readLatest');
+  const { partiesOf } = await loadParties(context, 'readLatest');
   const statements = inLanguage(samples, context.language).flatMap(
     ({ ageMinutes, status, comment, ...sample }, index): Statement[] => {
       const ticketId = `${prefix}-${String(index + 1)}`;
@@ -196,6 +198,7 @@ async function addSamples(context: Context, prefix: string, samples: readonly Sa
         sample.owner === undefined ? ([staff, 'comment'] as const) : ([HANDLER, 'reply'] as const);
       const open = planOpenTicket(dataKey, findDueTimes, {
         ...sample,
+        ...partiesOf(sample),
         ticketId,
         assignee: status === 'open' ? undefined : actor,
         channel: 'manual',

@@ -237,6 +237,12 @@ export const messages = {
     en: 'What you remove is no longer offered. Existing tickets and totals keep it.',
     zh: '删除的项目不再供选择，已有的工单和统计不受影响。',
   },
+  'tickets.office': { en: 'Complaints office', zh: '投诉管理科室' },
+  'tickets.noOffice': { en: 'None', zh: '未设置' },
+  'tickets.officeHelp': {
+    en: 'It owns and closes every complaint. Without one, a duty manager or supervisor outside the department that has the complaint closes it.',
+    zh: '所有投诉均由该科室回访并关闭。未设置时，由承办科室以外的值班主任或主管关闭。',
+  },
   'tickets.nameEn': { en: 'English name (optional)', zh: '英文名称（选填）' },
   'tickets.isComplaint': { en: 'Has complaint fields', zh: '登记来源、原因和涉及科室' },
   'tickets.fieldName': { en: 'Field name', zh: '字段名称' },

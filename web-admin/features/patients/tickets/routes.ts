@@ -287,7 +287,7 @@ export const routes = {
     },
   }),
   'GET /api/ticket-forms': route({
-    summary: 'Get the types of tickets with their fields, and the sources and causes of complaints',
+    summary: 'Get the types of tickets with their fields, and the sources, causes and office of complaints',
     access: TICKET_USERS,
     priority: 'interactive',
     response: editedSettings(TicketForms),
@@ -297,7 +297,7 @@ export const routes = {
     },
   }),
   'PUT /api/ticket-forms': route({
-    summary: 'Set the types, sources and causes; an entry that is left out is retired',
+    summary: 'Set the types, sources, causes and complaints office; an entry that is left out is retired',
     access: SLA_EDITORS,
     body: editedSettings(TicketForms),
     response: SavedVersion,

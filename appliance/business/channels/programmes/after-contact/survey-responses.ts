@@ -11,6 +11,7 @@ import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { planOpenTicket, type NewTicket } from '../../../patients/tickets/open-ticket.js';
+import { loadParties } from '../../../patients/tickets/parties.js';
 import { loadSla } from '../../../patients/tickets/sla.js';
 import { surveyTicketId, type SurveyChannel } from '#cluster/schema/survey-types.js';
 import { answerText, kindOf } from '#cluster/rules/questionnaires/model/questionnaire.js';
@@ -189,11 +190,15 @@ export class SurveyResponses {
     const rows = await store.readReplica([LOW_SCORES, BATCH]);
     if (rows.length === 0) return;
     const findDueTimes = await loadSla(this.#context);
+    const { partiesOf } = await loadParties(this.#context);
     await store.write(
-      rows.flatMap((row): Statement[] => [
-        planOpenTicket(dataKey, findDueTimes, this.#ticketOf(row)),
-        ["UPDATE survey_responses SET ticket = 'opened' WHERE contact_id = ?", row.contactId],
-      ]),
+      rows.flatMap((row): Statement[] => {
+        const ticket = this.#ticketOf(row);
+        return [
+          planOpenTicket(dataKey, findDueTimes, { ...ticket, ...partiesOf(ticket) }),
+          ["UPDATE survey_responses SET ticket = 'opened' WHERE contact_id = ?", row.contactId],
+        ];
+      }),
     );
   }
 

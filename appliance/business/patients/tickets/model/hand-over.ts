@@ -1,5 +1,21 @@
 /** Decides who owns a complaint, and when a ticket is due after a change (docs/adr/0187). Pure. */
 import { TICKET_PRIORITIES, type TicketPriority } from '#cluster/schema/tickets.js';
+import type { TicketForms } from '../schemas.js';
+
+/** The complaints office of a site that has not chosen one, if it has this department. */
+const DEFAULT_OFFICE = 'complaints';
+
+/** Returns the ID of the site's complaints office, or an empty string if it has none. */
+export function officeOf(
+  { office = DEFAULT_OFFICE }: Pick<TicketForms, 'office'>,
+  departments: readonly { readonly id: string }[],
+): string {
+  return departments.some(({ id }) => id === office) ? office : '';
+}
+
+export function isComplaintType({ types }: Pick<TicketForms, 'types'>, type: string): boolean {
+  return type === 'complaint' || types.some(({ id, isComplaint }) => id === type && isComplaint === true);
+}
 
 /** Department IDs. `owner` is empty while the ticket is with its owner, and `concerned` if it is unknown. */
 export interface Parties {
@@ -8,29 +24,26 @@ export interface Parties {
   readonly concerned: string;
   /** No user has entered `concerned`, so it follows the complaint to the next department. */
   readonly isInferred: boolean;
+  /** `supervisor` for a complaint on a site without a complaints office, and otherwise empty. */
+  readonly settler: '' | 'supervisor';
 }
 
-interface Circumstances {
-  readonly isComplaint: boolean;
-  /** The department answers through a handler, and the user is not one of its members. */
-  readonly isForHandler: boolean;
-  /** The departments that could own the ticket, in order of preference. */
-  readonly owners: readonly string[];
-}
-
-/** A complaint concerns the department that is asked to answer it, and the department concerned never owns it. */
-export function planParties(given: Parties, { isComplaint, isForHandler, owners }: Circumstances): Parties {
+/**
+ * The complaints office owns every complaint. Any other department that has one is concerned, unless another is named.
+ * @param office Empty if the site has none.
+ */
+export function planParties(given: Omit<Parties, 'settler'>, isComplaint: boolean, office: string): Parties {
   const { department } = given;
-  const owner = given.owner === department ? '' : given.owner;
-  const infers =
-    isComplaint && (owner !== '' || isForHandler) && (given.concerned === '' || given.isInferred);
-  const concerned = infers ? department : given.concerned;
-  const chosen = [owner, department, ...owners].find((id) => id !== '' && id !== concerned) ?? department;
+  const owner = isComplaint && office !== '' ? office : given.owner;
+  // The office may have been inferred before it was chosen. Having a complaint does not make it a party.
+  const named = given.isInferred && given.concerned === office ? '' : given.concerned;
+  const infers = isComplaint && named === '' && department !== office;
   return {
     department,
-    owner: chosen === department ? '' : chosen,
-    concerned,
-    isInferred: infers || given.isInferred,
+    owner: owner === department ? '' : owner,
+    concerned: infers ? department : named,
+    isInferred: infers || (given.isInferred && named !== ''),
+    settler: isComplaint && office === '' ? 'supervisor' : '',
   };
 }
 

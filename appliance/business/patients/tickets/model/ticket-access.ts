@@ -19,6 +19,8 @@ interface Placed {
   readonly concerned?: string | null;
   /** The name of the account that the ticket is about. */
   readonly rated?: string | null;
+  /** See `Parties`. */
+  readonly settler?: string | null;
 }
 
 /** `handle` is the answering department's part of the loop, and `manage` is everything. */
@@ -40,6 +42,7 @@ const hasAny = ({ roles }: Account, wanted: readonly string[]): boolean =>
   wanted.some((role) => roles.includes(role));
 
 export const isTicketStaff = (account: Account): boolean => hasAny(account, TICKET_READERS);
+export const isSupervisor = (account: Account): boolean => hasAny(account, ['supervisor', 'dutyManager']);
 
 /** A role that sees all callers but no tickets, such as `operations`, does not widen a handler's scope. */
 export function ticketScopeOf(account: Account): TicketScope {
@@ -53,10 +56,13 @@ export function ticketScopeOf(account: Account): TicketScope {
 /**
  * A party to a ticket cannot settle it, whatever the account's roles. The parties are the members of the department
  * concerned, and the members of a department that has been asked to answer, unless they also belong to the owner.
+ * On a site without a complaints office, a complaint also needs a supervisor outside the department that has it.
  */
-function isParty({ departments }: Account, { department, owner, concerned }: Placed): boolean {
-  const isMember = (id: string | null | undefined): boolean => departments.includes(id ?? '');
-  return isMember(concerned) || (isSent({ owner }) && isMember(department) && !isMember(owner));
+function maySettle(account: Account, { department, owner, concerned, settler }: Placed): boolean {
+  const isMember = (id: string | null | undefined): boolean => account.departments.includes(id ?? '');
+  if (isMember(concerned)) return false;
+  if (settler === 'supervisor') return isSupervisor(account) && !isMember(department);
+  return !isSent({ owner }) || !isMember(department) || isMember(owner);
 }
 
 export const isSent = ({ owner }: Pick<Placed, 'owner'>): boolean => (owner ?? '') !== '';
@@ -67,7 +73,7 @@ export function decideAccess(account: Account, ticket: Placed): TicketAccess {
   if (rated === name) return 'none';
   const isSeen = isInScope(staff, department) || isInScope(staff, owner);
   if (isSeen && hasAny(account, AGENT_ROLES)) {
-    if (!isParty(account, ticket)) return 'manage';
+    if (maySettle(account, ticket)) return 'manage';
     if (account.departments.includes(department)) return 'handle';
   }
   if (handled.includes(department) && !HIDDEN_FROM_HANDLERS.includes(type)) return 'handle';
@@ -89,7 +95,7 @@ export function listActions(
   const { status } = ticket;
   const isManager = access === 'manage';
   const isActive = isUnresolved(status);
-  const isOwnWork = !isSent(ticket) && ticket.type !== 'complaint' && !isParty(account, ticket);
+  const isOwnWork = !isSent(ticket) && ticket.type !== 'complaint' && maySettle(account, ticket);
   const allowed: Record<TicketAction, boolean> = {
     take: isActive,
     dispatch: isManager && status !== 'closed',

@@ -98,7 +98,9 @@ export function keepRemoved(edited: TicketForms, saved: TicketForms): TicketForm
     ...type,
     fields: withRetired(type.fields, saved.types.find(({ id }) => id === type.id)?.fields ?? []),
   }));
+  const office = edited.office ?? saved.office;
   return {
+    ...(office !== undefined && { office }),
     types: withRetired(types, saved.types),
     sources: withRetired(edited.sources, saved.sources),
     causes: withRetired(edited.causes, saved.causes),

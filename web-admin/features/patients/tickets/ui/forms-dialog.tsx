@@ -1,17 +1,20 @@
-/** Edits the types of tickets with their fields, and the sources and causes of complaints. */
+/** Edits the types of tickets with their fields, and the office, sources and causes of complaints. */
 import { useQueryClient } from '@tanstack/react-query';
 import { Form, Input, Select } from 'antd';
 import type { ReactNode } from 'react';
+import { officeOf } from '#appliance/business/patients/tickets/model/hand-over.ts';
 import { offered } from '#appliance/business/patients/tickets/model/ticket-forms.ts';
 import type { TicketForms } from '#appliance/business/patients/tickets/schemas.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { CheckboxField, Field } from '#web-admin/ui/fields.tsx';
+import { CheckboxField, Field, SelectField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import type { TextKey } from '#web-admin/ui/messages.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { namedOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
 
 type Entry = TicketForms['sources'][number];
 
@@ -25,13 +28,14 @@ function complete<T extends Entry>(entry: T): T {
 }
 
 function mapEntries(
-  { types, sources, causes }: TicketForms,
+  { types, sources, causes, office = '' }: TicketForms,
   map: <T extends Entry>(list: readonly T[]) => T[],
 ): TicketForms {
   return {
     types: map(types).map((type) => ({ ...type, fields: map(type.fields) })),
     sources: map(sources),
     causes: map(causes),
+    office,
   };
 }
 
@@ -86,7 +90,8 @@ function Editor(props: {
   readonly close: () => void;
 }): ReactNode {
   const { saved, close } = props;
-  const t = useTexts();
+  const { t, language } = useI18n();
+  const { departments } = useSite().directory;
   const client = useQueryClient();
   const [form] = Form.useForm<TicketForms>();
   const send = async (_: unknown, version: string): Promise<void> => {
@@ -100,11 +105,18 @@ function Editor(props: {
       title={t('tickets.forms')}
       width={900}
       form={form}
-      initial={mapEntries(saved, (list) => [...offered(list)])}
+      initial={mapEntries({ ...saved, office: officeOf(saved, departments) }, (list) => [...offered(list)])}
       revision={String(saved.version)}
       send={send}
       close={close}
     >
+      <SelectField
+        name="office"
+        label={t('tickets.office')}
+        extra={t('tickets.officeHelp')}
+        showSearch={{ optionFilterProp: 'label' }}
+        options={[{ value: '', label: t('tickets.noOffice') }, ...namedOptions(departments, language)]}
+      />
       <p className="hint">{t('tickets.formsHelp')}</p>
       <FormRows name="types" add="tickets.addType" fresh={{ ...NEW_ENTRY, fields: [] }}>
         {(at) => <TypeRow at={at} />}

@@ -1,6 +1,7 @@
 /** The dialogs that open, edit and close a ticket. */
 import { App, Form, Input, type FormInstance } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
+import { isComplaintType, officeOf } from '#appliance/business/patients/tickets/model/hand-over.ts';
 import { isSent } from '#appliance/business/patients/tickets/model/ticket-access.ts';
 import { nameFields, offeredTypes } from '#appliance/business/patients/tickets/model/ticket-forms.ts';
 import {
@@ -52,6 +53,9 @@ function TicketFields(props: {
   const department = Form.useWatch('department', form);
   const type = Form.useWatch('type', form);
   const owner = Form.useWatch('owner', form);
+  const siteOffice = officeOf(forms, useSite().directory.departments);
+  const office = isComplaintType(forms, type) ? siteOffice : '';
+  const isSentOut = office === '' ? owner !== '' : department !== office;
   const subject = useDialogFocus();
   return (
     <>
@@ -96,10 +100,10 @@ function TicketFields(props: {
         />
         <DepartmentField name="department" {...(onDepartment && { onChange: onDepartment })} />
         <AssigneeField department={department} />
-        <DepartmentField name="owner" none={t('tickets.noOwner')} />
+        {office === '' && <DepartmentField name="owner" none={t('tickets.noOwner')} />}
         <TypeFields type={type} saved={saved} />
       </div>
-      {owner !== '' && saved === undefined && <Unreached department={department} />}
+      {isSentOut && saved === undefined && <Unreached department={department} />}
     </>
   );
 }

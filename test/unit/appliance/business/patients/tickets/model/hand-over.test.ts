@@ -1,40 +1,73 @@
-import { decideReprioritisedDue, planParties } from '#appliance/business/patients/tickets/model/hand-over.js';
+import {
+  decideReprioritisedDue,
+  officeOf,
+  planParties,
+} from '#appliance/business/patients/tickets/model/hand-over.js';
 import { assert, spec } from '#test/support/spec.js';
 
 spec('the parties of a ticket that is with a ward', (it) => {
-  for (const [title, given, [owner, concerned, isInferred]] of [
-    ['A complaint that was sent there concerns the ward', { owner: 'office' }, ['office', 'ward', true]],
-    ['Another type concerns no department', { owner: 'office', isComplaint: false }, ['office', '', false]],
-    ['A complaint that was not sent has no department concerned', {}, ['', '', false]],
-    ['A department that names itself as the owner has sent nothing', { owner: 'ward' }, ['', '', false]],
+  for (const [title, given, [owner, concerned, isInferred, settler]] of [
+    ['The office owns a complaint, which concerns the ward', {}, ['office', 'ward', true, '']],
+    ['The office replaces an entered owner', { owner: 'desk' }, ['office', 'ward', true, '']],
+    ['An entered department stays', { concerned: 'lab' }, ['office', 'lab', false, '']],
+    ['An inferred department stays', { concerned: 'lab', isInferred: true }, ['office', 'lab', true, '']],
+    ['The office owns a complaint about itself', { concerned: 'office' }, ['office', 'office', false, '']],
+    ['A ward that is the office is not concerned', { office: 'ward' }, ['', '', false, '']],
     [
-      "A complaint for a handler is owned by the user's department",
-      { isForHandler: true },
-      ['desk', 'ward', true],
+      'A ward that has become the office is no longer inferred',
+      { office: 'ward', concerned: 'ward', isInferred: true },
+      ['', '', false, ''],
     ],
-    ['An entered department stays', { owner: 'office', concerned: 'lab' }, ['office', 'lab', false]],
+    ['Without an office, a supervisor settles a complaint', { office: '' }, ['', 'ward', true, 'supervisor']],
     [
-      'An inferred department follows the complaint',
-      { owner: 'office', concerned: 'lab', isInferred: true },
-      ['office', 'ward', true],
+      'Without an office, the entered owner stays',
+      { office: '', owner: 'desk' },
+      ['desk', 'ward', true, 'supervisor'],
     ],
+    ['Another type keeps its owner', { isComplaint: false, owner: 'desk' }, ['desk', '', false, '']],
+    ['Another type needs no supervisor', { isComplaint: false, office: '' }, ['', '', false, '']],
     [
-      'An inferred department stays until the next is asked',
-      { concerned: 'lab', isInferred: true },
-      ['', 'lab', true],
-    ],
-    ['The department concerned does not own it', { concerned: 'ward' }, ['desk', 'ward', false]],
-    ['A sender that is concerned gives it up', { owner: 'desk', concerned: 'desk' }, ['', 'desk', false]],
-    [
-      'It has no owner if there is no other department',
-      { concerned: 'ward', owners: ['ward'] },
-      ['', 'ward', false],
+      'A department that names itself as the owner has sent nothing',
+      { isComplaint: false, owner: 'ward' },
+      ['', '', false, ''],
     ],
   ] as const)
     it(title, () => {
-      const ticket = { department: 'ward', owner: '', concerned: '', isInferred: false, ...given };
-      const circumstances = { isComplaint: true, isForHandler: false, owners: ['ward', 'desk'], ...given };
-      assert.equal(planParties(ticket, circumstances), { department: 'ward', owner, concerned, isInferred });
+      const { isComplaint, office, ...ticket } = {
+        isComplaint: true,
+        office: 'office',
+        department: 'ward',
+        owner: '',
+        concerned: '',
+        isInferred: false,
+        ...given,
+      };
+      assert.equal(planParties(ticket, isComplaint, office), {
+        department: 'ward',
+        owner,
+        concerned,
+        isInferred,
+        settler,
+      });
+    });
+});
+
+spec("a site's complaints office", (it) => {
+  for (const [title, forms, ids, expected] of [
+    ['is the complaints department by default', {}, ['desk', 'complaints'], 'complaints'],
+    ['is none by default without that department', {}, ['desk'], ''],
+    ['is the chosen department', { office: 'desk' }, ['desk', 'complaints'], 'desk'],
+    ['is none if the site has chosen none', { office: '' }, ['complaints'], ''],
+    ['is none once the chosen department is deleted', { office: 'desk' }, ['complaints'], ''],
+  ] as const)
+    it(title, () => {
+      assert.is(
+        officeOf(
+          forms,
+          ids.map((id) => ({ id })),
+        ),
+        expected,
+      );
     });
 });
 

@@ -48,6 +48,19 @@ spec('access to a ticket', (it) => {
       assert.is(decideAccess(account, { type: 'complaint', department, owner, concerned }), expected);
     });
 
+  for (const [roles, department, owner, expected] of [
+    ['dutyManager', 'other', null, 'manage'],
+    ['dutyManager', 'own', null, 'handle'],
+    ['supervisor', 'other', 'own', 'manage'],
+    ['supervisor', 'other', null, 'none'],
+    ['agent', 'other', 'own', 'read'],
+    ['agent', 'own', null, 'handle'],
+  ] as const)
+    it(`is ${expected} for ${roles} on a site without an office: a complaint of ${department}, owned by ${String(owner)}`, () => {
+      const ticket = { type: 'complaint', department, owner, concerned: 'lab', settler: 'supervisor' };
+      assert.is(decideAccess(accountOf(roles), ticket), expected);
+    });
+
   it('never lets a handler close a complaint, or a ticket about its own department', () => {
     const ticket = { type: 'repair', department: 'own', owner: null, status: 'resolved' } as const;
     for (const change of [{ type: 'complaint' }, { concerned: 'own' }])
