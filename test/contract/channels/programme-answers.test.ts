@@ -274,6 +274,21 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
     );
   });
 
+  it('name no patient in a complaint if the complaints office is a rated department', async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    await ratePharmacy(scene);
+    assert.match(await startAtPharmacy(scene, {}), 'version');
+    const manager = await scene.user('dutyManager');
+    const clinics = [{ code: 'CARD', name: '', departments: ['pharmacy', 'complaints'] }];
+    await manager('clinic-map', { version: 1, allClinics: ['reception'], clinics });
+    await scene.sendAdt('A03', person(1));
+    await respond(scene, person(1), '1', '2');
+    assert.equal(
+      (await readTickets()).map(({ head }) => head),
+      ['complaint normal reception unnamed'],
+    );
+  });
+
   it('become a complaint for any low rating, and for a remark that announces one', async (t) => {
     const scene = await FollowUpScene.open(t, store);
     await scene.start({ channels: ['link'], lowScoreDepartment: 'complaints' });

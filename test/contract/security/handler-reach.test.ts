@@ -58,7 +58,7 @@ spec('the reach of a handler', { deadlineMs: 120_000 }, (it) => {
         5000,
       );
     await store.execute([['UPDATE tickets SET patient_ref = ?', ids.get('patientRef')!]], 5000);
-    const own = await open({ department: 'reception', subject: '本科室', phone: '' });
+    const own = await open({ department: 'reception', concerned: 'emergency', subject: '本科室', phone: '' });
     const file = { name: 'a.txt', base64: Buffer.from(SECRET).toString('base64') };
     await manager.call(`tickets/${foreign[0]!}/attachments`, file);
     ids.set('sha256', (await manager.call<TicketView>(`tickets/${foreign[0]!}`)).attachments[0]!.sha256);
