@@ -61,6 +61,7 @@ spec('numbers with the same last digits', { deadlineMs: 60_000 }, (it, before) =
       ['DELETE FROM calls'],
       ['DELETE FROM call_steps'],
       ['DELETE FROM conversations'],
+      ['DELETE FROM tickets'],
       ...statements,
     ]);
   const column = async (sql: string) => (await store.read([sql])).flatMap((row) => Object.values(row));
