@@ -118,6 +118,7 @@ async function connectCallControl(t: TestContext, panel: OpenedPanel, store: Sto
     runtimeConfig: configs,
     control: {},
     prompts: { has: () => true },
+    clock,
     site: parseSite(exampleSite()),
   };
   for (const [name, method] of Object.entries(adminMethods(parts as unknown as AdminParts)))
