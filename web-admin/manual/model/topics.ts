@@ -183,7 +183,7 @@ const ALARMS: Readonly<Record<string, Guide>> = {
   ],
   'overloaded panelOverloaded': ['administrator/reference/failures', 'a-node-is-overloaded', '节点过载'],
   partnerApi: ['compliance/sharing', 'failures-and-limits', '故障与限制'],
-  phonesUnreachable: [
+  'calls.phonesCutOff phonesUnreachable': [
     'administrator/phones',
     'a-phone-that-does-not-register-or-ring',
     '话机无法注册或不振铃',
