@@ -4,7 +4,7 @@
  */
 import { DatePicker, type DatePickerProps } from 'antd';
 import dayjs from 'dayjs';
-import type { ChangeEvent, ComponentProps, ReactNode, SyntheticEvent } from 'react';
+import { useMemo, type ChangeEvent, type ComponentProps, type ReactNode, type SyntheticEvent } from 'react';
 import { fieldOf } from './fields.tsx';
 
 function padDate(typed: string): string {
@@ -54,6 +54,8 @@ function Picker(
 ): ReactNode {
   const { value, onChange, format, ...rest } = props;
   const text = value ?? '';
+  // The picker discards what is being typed whenever it gets a new object, and a page that polls renders all the time.
+  const shown = useMemo(() => (text === '' ? null : dayjs(text, format)), [text, format]);
   return (
     <DatePicker
       {...rest}
@@ -63,7 +65,11 @@ function Picker(
       needConfirm={false}
       // These buttons would use the browser's time zone, not the hospital's.
       showNow={false}
-      value={text === '' ? null : dayjs(text, format)}
+      value={shown}
+      // `onChange` waits until the popup has closed, which a quick click on Save precedes.
+      onCalendarChange={(typed) => {
+        if (dayjs.isDayjs(typed)) onChange?.(typed.format(format));
+      }}
       onChange={(chosen) => onChange?.(chosen?.format(format) ?? '')}
     />
   );

@@ -2,7 +2,7 @@
 import { DatePicker } from 'antd';
 import dayjs from 'dayjs';
 import 'dayjs/locale/zh-cn';
-import type { ReactNode } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import { lastDays, type Days } from '#cluster/base/calendar.ts';
 import { DATE_COMPONENTS } from './date-fields.tsx';
 import { useTexts } from './i18n.tsx';
@@ -17,6 +17,15 @@ interface PickerProps<Value> {
 
 const shown = ([first, last]: Days): [dayjs.Dayjs, dayjs.Dayjs] => [dayjs(first), dayjs(last)];
 
+/** Keeps the range's identity between renders, because a new one makes the picker discard a half-chosen range. */
+function useShown(days: Days | undefined): [dayjs.Dayjs, dayjs.Dayjs] | null {
+  const [first, last] = days ?? [];
+  return useMemo(
+    () => (first === undefined || last === undefined ? null : shown([first, last])),
+    [first, last],
+  );
+}
+
 /** Always has a value, and offers the most recent days as presets. */
 export function DaysPicker({ value, onChange, ...rest }: PickerProps<Days>): ReactNode {
   const t = useTexts();
@@ -30,7 +39,7 @@ export function DaysPicker({ value, onChange, ...rest }: PickerProps<Days>): Rea
       className="input-days"
       format="YYYY-MM-DD"
       components={DATE_COMPONENTS}
-      value={value === undefined ? null : shown(value)}
+      value={useShown(value)}
       onChange={(_, days) => onChange?.(days)}
       presets={[1, 7, 30, 90].map((days) => ({
         label: days === 1 ? t('common.today') : t('records.lastDays', { days }),
@@ -48,7 +57,7 @@ export function OptionalDaysPicker({ value, onChange, ...rest }: PickerProps<Day
       className="input-days"
       format="YYYY-MM-DD"
       components={DATE_COMPONENTS}
-      value={value === undefined ? null : shown(value)}
+      value={useShown(value)}
       onChange={(range, days) => onChange?.(range === null ? undefined : days)}
     />
   );

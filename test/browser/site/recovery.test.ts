@@ -95,6 +95,24 @@ spec('the Recovery page', { deadlineMs: 120_000 }, (it, before) => {
     await pages.page.getByRole('dialog').getByText('测量 RPO').waitFor();
   });
 
+  for (const [when, time, polls] of [
+    ['after the page has polled', '02:30', 2],
+    ['at once', '03:15', 0],
+  ] as const)
+    it(`keeps the time that was typed for a drill, if it is saved ${when}`, async () => {
+      const { page } = pages;
+      await reload();
+      const row = page.locator('.drills li').first();
+      await row.getByRole('button', { name: '设置计划' }).click();
+      await page.getByRole('dialog').getByText('每月').click();
+      await page.locator('#drill-time').fill(time);
+      for (let poll = 0; poll < polls; poll += 1) await page.waitForResponse('**/api/drills');
+      await pages.submit('**/schedule', () => button('保存').click());
+      await page.getByRole('dialog').waitFor({ state: 'detached' });
+      await reload();
+      assert.match(await row.getByText(/^每月/).innerText(), ` ${time} `);
+    });
+
   it('promises no RTO once the site has no DR node', async () => {
     await reload();
     await tile('RTO').waitFor();
