@@ -12,9 +12,6 @@ import { Sipp } from '#test/support/sip/sipp.js';
 import { AGENTS, SEATS, type Contender } from './contender.js';
 import { injectionFile } from './sipp-load.js';
 
-/** A registration lasts two minutes, and the longest load less than one. */
-const REGISTER_AGAIN_MS = 60_000;
-
 /** Every seat serves reception, which is not recorded, and appointments, which is. */
 export function comparedHospital(): CallConfigs {
   const { routing, telephony } = largeHospital(SEATS, 1);
@@ -67,7 +64,6 @@ async function registerSeats(box: Box): Promise<void> {
 /** Registers the seats and logs their agents in. */
 export async function staffWardline(box: Box): Promise<Contender> {
   await registerSeats(box);
-  let registeredAtMs = clock.monotonicMs();
   for (const { node, extension, agent } of largeSeats(SEATS)) {
     const login = { seat: `seat-${extension}`, command: 'login', numbers: [agent, PIN] };
     const { outcome } = await box.requestCallControl(node, 'commandSeat', login);
@@ -81,11 +77,8 @@ export async function staffWardline(box: Box): Promise<Contender> {
     rampCallsPerSecond: 10,
     addresses: Object.values(SERVICE_ADDRESSES),
     namespaces: SITE_NODES.map((id) => getSpace(box.plan, id).namespace),
-    register: async () => {
-      if (clock.monotonicMs() - registeredAtMs < REGISTER_AGAIN_MS) return;
-      await registerSeats(box);
-      registeredAtMs = clock.monotonicMs();
-    },
+    // Nothing answers call control's OPTIONS between two loads, so the phones count as unplugged until they register.
+    register: () => registerSeats(box),
     readRecordedBytes: async () =>
       Math.min(...(await Promise.all(SITE_NODES.map((id) => readRecordedBytes(box, id))))),
   };

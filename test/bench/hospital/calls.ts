@@ -5,6 +5,7 @@ import { largeSeats, PASSWORD } from '#test/support/box/large-hospital.js';
 import { SERVICE_ADDRESSES, serviceAddressOf } from '#test/support/box/test-box.js';
 import {
   agentScenario,
+  PROBE_LOG_LINE,
   registerScenario,
   scheduledCallerScenario,
 } from '#test/support/sip/sipp-scenarios.js';
@@ -102,8 +103,9 @@ export class Calls {
     });
     const callers = await this.#callers.report();
     const phones = await this.#phones.stop();
+    const probes = phones.logLines.filter((line) => line === PROBE_LOG_LINE).length;
     return {
-      failed: plan.length - Math.min(callers.successful, phones.successful),
+      failed: plan.length - Math.min(callers.successful, phones.successful - probes),
       errors: `${callers.errors}\n${phones.errors}`,
     };
   }

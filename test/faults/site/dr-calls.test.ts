@@ -4,7 +4,6 @@
  */
 import { chmod, writeFile } from 'node:fs/promises';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
-import { exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
 import type { Box } from '#ops/tooling/lab/box.js';
@@ -19,7 +18,7 @@ import {
   SITE_NODES,
   type SiteNodeId,
 } from '#test/support/box/test-box.js';
-import { parseExampleCalls } from '#test/support/example-calls.js';
+import { parseExampleCalls, plainTelephony } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { notYet, waitFor } from '#test/support/wait.js';
@@ -41,7 +40,7 @@ const EXPIRES_SECONDS = 60;
 function configs(passwordFile: string) {
   const site = parseSite(exampleSite());
   const { routing } = parseExampleCalls(site, true);
-  const example = exampleTelephony() as { readonly trunks: readonly object[] };
+  const example = plainTelephony() as { readonly trunks: readonly object[] };
   const main = {
     ...example.trunks[0],
     kind: 'registering',

@@ -4,7 +4,7 @@
  */
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
-import { examplePin, exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
+import { examplePin } from '#ops/tooling/lab/example-telephony.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
@@ -12,6 +12,7 @@ import type { CallReport } from '#ops/softphone/ua-call.js';
 import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '#test/support/box/call-lab.js';
 import { makeTestBox, SITE_NODES, type SiteNodeId } from '#test/support/box/test-box.js';
 import { PanelClient } from '#test/support/panel/panel-client.js';
+import { plainTelephony } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
@@ -78,7 +79,7 @@ function configs() {
     ],
     dtmf: [],
   });
-  const example = exampleTelephony() as {
+  const example = plainTelephony() as {
     readonly agents: readonly object[];
     readonly seats: readonly { readonly extension: string; readonly departments: readonly string[] }[];
   };

@@ -3,14 +3,13 @@
  * each call to the right trunk. A carrier with an untrusted certificate must receive no calls.
  */
 import { chmod, readFile, writeFile } from 'node:fs/promises';
-import { exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '#test/support/box/call-lab.js';
 import { makeTestBox, SERVICE_ADDRESSES, type TestBox } from '#test/support/box/test-box.js';
-import { parseExampleCalls } from '#test/support/example-calls.js';
+import { parseExampleCalls, plainTelephony } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { notYet, waitFor } from '#test/support/wait.js';
@@ -41,7 +40,7 @@ function configs(passwordFile: string): CallConfigs {
     trunkIds: [id],
   }));
   const routing = { ...example.routing, outbound };
-  const telephony = exampleTelephony() as { readonly trunks: readonly [object] };
+  const telephony = plainTelephony() as { readonly trunks: readonly [object] };
   const trunks = TRUNK_IDS.map((id) => {
     const { transport, port } = WAYS[id];
     const registering = { kind: 'registering', user: ACCOUNT.username, passwordFile };

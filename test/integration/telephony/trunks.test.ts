@@ -3,7 +3,6 @@
  * when lines run out, and external routing of unanswered emergency calls.
  */
 import { chmod, writeFile } from 'node:fs/promises';
-import { exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
@@ -11,7 +10,7 @@ import type { CarrierRegistration } from '#ops/softphone/carrier-registrar.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
 import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '#test/support/box/call-lab.js';
 import { makeTestBox, type TestBox } from '#test/support/box/test-box.js';
-import { parseExampleCalls } from '#test/support/example-calls.js';
+import { parseExampleCalls, plainTelephony } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { notYet, waitFor } from '#test/support/wait.js';
@@ -46,7 +45,7 @@ const CALLS = { before: 6, after: 2 };
 function configs(passwordFile: string) {
   const site = parseSite(exampleSite());
   const { routing } = parseExampleCalls(site, true);
-  const telephony = exampleTelephony() as { readonly trunks: readonly object[] };
+  const telephony = plainTelephony() as { readonly trunks: readonly object[] };
   const [main, backup] = telephony.trunks;
   const trunks = [
     { ...main, kind: 'registering', user: USER, passwordFile, callsMax: LINES },

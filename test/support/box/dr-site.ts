@@ -5,7 +5,6 @@
 import { mkdtemp, chmod, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { labSite } from '#ops/tooling/lab/example-site.js';
-import { exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
 import type { DrAction } from '#ops/dr/contract.js';
@@ -14,7 +13,7 @@ import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import type { Operation } from '#ops/runner/plan.js';
 import type { ApprovalView } from '#web-admin/features/platform/accounts/schemas.js';
 import type { PromotionView } from '#web-admin/features/site/promotion/schemas.js';
-import { parseExampleCalls } from '../example-calls.js';
+import { parseExampleCalls, plainTelephony } from '../example-calls.js';
 import { RecordingClient } from '../panel/recording-client.js';
 import { notYet, waitFor } from '../wait.js';
 import { CallLab } from './call-lab.js';
@@ -83,7 +82,7 @@ export class DrSite {
       ...(options.layout === 'pair+dr' && !options.hasRelaxedTimers ? {} : RELAXED_TIMERS),
     };
     const { routing } = parseExampleCalls(parseSite(site), true, options.hasRecordingPolicy);
-    const example = exampleTelephony() as { readonly trunks: readonly object[] };
+    const example = plainTelephony() as { readonly trunks: readonly object[] };
     const [main, backup] = example.trunks;
     const passwordFile = `${folder}/carrier.password`;
     const registering = { kind: 'registering', drWay: 'registers', user: SUBSCRIBER.username, passwordFile };

@@ -136,18 +136,30 @@ export function scheduledCallerScenario(): string {
     .replace('<pause milliseconds="0"/>', pause('field3'));
 }
 
-/** Logs the caller's mobile number and the time of the INVITE, rings, and answers. Run it with `-rtp_echo`. */
+/** What `agentScenario` logs for an OPTIONS request, which SIPp counts as a successful call. */
+export const PROBE_LOG_LINE = 'probe';
+
+/**
+ * Logs the caller's mobile number and the time of the INVITE, rings, and answers. Run it with `-rtp_echo`. It answers call
+ * control's OPTIONS itself, because `-aa` would leave a call open for each, and SIPp would then never exit.
+ */
 export function agentScenario(ringMs: number): string {
   const findCaller = '<ereg regexp="139[0-9]{8}" search_in="hdr" header="From:" assign_to="caller"/>';
   return `<?xml version="1.0" encoding="UTF-8"?>
 <scenario name="agent">
+<recv request="OPTIONS" optional="true" next="probe"/>
 <recv request="INVITE" rrs="true"><action>${findCaller}${logTime('[$caller]')}</action></recv>
 <send>${response().replace('200 OK', '180 Ringing')}</send>
 <pause milliseconds="${String(ringMs)}"/>
 <send retrans="500">${response(audioAt('[media_port]'))}</send>
 <recv request="ACK"/>
 <recv request="BYE"/>
-<send>${response().replace('[last_To:];tag=[pid]y[call_number]', '[last_To:]')}</send>
+<send next="end">${response().replace('[last_To:];tag=[pid]y[call_number]', '[last_To:]')}</send>
+<label id="probe"/>
+<send>${response()}</send>
+<nop><action><log message="${PROBE_LOG_LINE}"/></action></nop>
+<label id="end"/>
+<nop/>
 </scenario>
 `;
 }
