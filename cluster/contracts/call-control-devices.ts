@@ -42,8 +42,8 @@ export interface ControlDevices {
 }
 
 /**
- * - `unconfirmed`: a UDP phone that has never responded to OPTIONS. It is still offered calls.
- * - `silent`: a UDP phone that has stopped responding.
+ * - `unconfirmed`: a phone that has never responded to OPTIONS. It is offered calls until one gets no response.
+ * - `silent`: the phone has stopped responding.
  * - `disconnected`: the TCP or TLS connection is gone.
  * - `ended`: the registration has expired or was withdrawn.
  */
@@ -56,6 +56,8 @@ export interface PhoneRegistration {
   /** The model and firmware, as the phone names them. */
   readonly userAgent: string;
   readonly registeredWallMs: number;
+  /** When the phone last responded to OPTIONS, if it has since that REGISTER. */
+  readonly respondedWallMs?: number;
   readonly state: (typeof REGISTRATION_STATES)[number];
 }
 
@@ -116,6 +118,8 @@ export interface PhoneSecrets extends Pick<
 /** What a provisioning file needs from the site, besides the phone's account. */
 export interface PhoneProfile {
   readonly featureCodes: Telephony['featureCodes'];
+  /** The numbers that the phone sends without waiting for another digit. `x` is any digit, and `[3-6]` a range. */
+  readonly completeNumbers: readonly string[];
   readonly language: 'zh' | 'en';
   /** How far the site's time is ahead of UTC now. */
   readonly utcOffsetMinutes: number;

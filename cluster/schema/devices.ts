@@ -7,6 +7,7 @@ import { digitFields } from './digit-rules.js';
 import { strict } from './fields.js';
 import { SeatSchema, TelephonyConfigSchema, TrunkSchema } from './telephony.js';
 import { configHints } from './hints.js';
+import { requestHints } from '../base/request-hints.js';
 
 const { seats, trunks, phoneNetworks, unpinnedNetworks, emergencyExternal, requireEncryption } =
   TelephonyConfigSchema.properties;
@@ -23,6 +24,8 @@ const options = {
       description: configHints.caUrl.en,
     }),
   ),
+  /** Provisioned phones send no number before `#`, the Send key or a pause, so that any number can be added. */
+  phonesWaitForDigits: Type.Optional(Type.Boolean({ description: requestHints.boolean.en })),
 };
 
 /** The fields that belong to no single phone or trunk. */

@@ -431,6 +431,14 @@ export const configHints = defineHints('config', {
     zh: '每部话机的用户名必须唯一，系统据此识别坐席。',
   },
   differentNumber: { en: 'Enter a different number.', zh: '请使用其他号码。' },
+  cutShort: {
+    en: 'Choose another number. To keep it, first turn on "Phones wait for more digits" under Networks and policy, and resync the phones.',
+    zh: '请改用其他号码。如需保留，请先在“网络与策略”中开启“话机等待后续号码”，并为话机同步配置。',
+  },
+  unlistedExtensions: {
+    en: 'List the extensions of the PBX as its short numbers, such as 6XXX.',
+    zh: '请把交换机的分机号段填为该中继的短号，例如 6XXX。',
+  },
   internalNumberLength: {
     en: 'Enter at most {max} digits, or raise numberPlan.shortDigitsMax.',
     zh: '最多 {max} 位；需要更长时请先调大 numberPlan.shortDigitsMax。',

@@ -33,7 +33,7 @@ export function devicesOf(telephony: Telephony): Devices {
 export function withDevices(telephony: Telephony, devices: Devices): Telephony {
   return {
     ...omit(telephony, 'phoneNetworks', 'unpinnedNetworks'),
-    ...omit(devices, 'retiredNetworks', 'phoneCaUrl'),
+    ...omit(devices, 'retiredNetworks', 'phoneCaUrl', 'phonesWaitForDigits'),
   };
 }
 

@@ -1,11 +1,15 @@
-/** Remembers the phones that have refused their last call without ringing, as one does that is set to Do Not Disturb. */
+/**
+ * Remembers the phones that have refused their last call without ringing, as one does that is set to Do Not Disturb, or
+ * have not responded to it at all.
+ */
 import type { Clock } from '#cluster/base/clock.js';
 import type { RefusedCall } from '#cluster/contracts/call-control-devices.js';
 import type { CallEvents } from '../calls/call-events.js';
+import type { SeatRegistry } from './seat-registry.js';
 
 export interface RefusedCallsOptions {
   readonly events: CallEvents;
-  readonly seats: { isBusy(seatId: string): boolean };
+  readonly seats: Pick<SeatRegistry, 'isBusy' | 'registrar'>;
   readonly clock: Clock;
 }
 
@@ -14,13 +18,22 @@ export class RefusedCalls {
   readonly #rungWallMs = new Map<string, number>();
 
   constructor({ events, seats, clock }: RefusedCallsOptions) {
+    const noteRung = (seatId: string): void => {
+      this.#rungWallMs.set(seatId, clock.wallMs());
+      seats.registrar.reportCall(seatId, false);
+    };
     events.on('stateChanged', ({ call }) => {
       for (const { target, hasRung } of Object.values(call.ringing))
-        if (target.kind === 'seat' && hasRung) this.#rungWallMs.set(target.seatId, clock.wallMs());
+        if (target.kind === 'seat' && hasRung) noteRung(target.seatId);
     });
     // A phone that answers automatically does not ring first.
     events.on('answered', ({ call: { other } }) => {
-      if (other?.party.kind === 'seat') this.#rungWallMs.set(other.party.seatId, clock.wallMs());
+      if (other?.party.kind === 'seat') noteRung(other.party.seatId);
+    });
+    events.on('noResponse', ({ leg: { target } }) => {
+      if (target.kind !== 'seat') return;
+      this.#bySeat.set(target.seatId, { status: 408, atWallMs: clock.wallMs() });
+      seats.registrar.reportCall(target.seatId, true);
     });
     events.on('legOver', ({ call, event }) => {
       const leg = call.ringing[event.legId];

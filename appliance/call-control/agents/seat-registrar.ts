@@ -10,12 +10,14 @@ import {
   usableBindings,
   withEarlyRefresh,
   type Binding,
+  type Health,
 } from './model/bindings.js';
 import type { SeatEntry } from './seat-entry.js';
 import type { SeatListener } from './seat-listener.js';
 
 export interface SeatRegistrarOptions {
   readonly entries: () => Iterable<SeatEntry>;
+  readonly findEntry: (seatId: string) => SeatEntry | undefined;
   readonly persist: (entry: SeatEntry) => void;
   readonly notifyAcd: (entry: SeatEntry) => void;
   readonly listener: Pick<SeatListener, 'onPublish' | 'onPhoneStateUncertain'>;
@@ -38,6 +40,8 @@ export class SeatRegistrar {
   readonly #options: SeatRegistrarOptions;
   /** The last registration on this node of each seat that has lost one, keyed by seat ID. */
   readonly #ended = new Map<string, Binding>();
+  /** When an INVITE last had no response, for the seats that have not rung since. Monotonic, keyed by seat ID. */
+  readonly #unreachedMs = new Map<string, number>();
 
   constructor(options: SeatRegistrarOptions) {
     this.#options = options;
@@ -100,18 +104,41 @@ export class SeatRegistrar {
     return this.#ended.get(seatId);
   }
 
-  /** Records the result of a check. Does nothing if the phone has registered again in the meantime. */
-  setHealth(
-    { entry, binding }: RegisteredPhone,
-    health: Pick<Binding, 'isDisconnected' | 'answersOptions'>,
-  ): void {
+  /** Records whether a call of this node has reached the seat's phone, and tells the partner, which checks its own flows. */
+  reportCall(seatId: string, isUnreached: boolean): void {
+    const { findEntry, listener } = this.#options;
+    const entry = findEntry(seatId);
+    if (entry === undefined || (!isUnreached && !this.#unreachedMs.has(seatId))) return;
+    this.setUnreached(seatId, isUnreached);
+    listener.onPublish({ kind: 'bindings', seatId, bindings: entry.bindings, isUnreached });
+  }
+
+  setUnreached(seatId: string, isUnreached: boolean): void {
+    if (isUnreached) this.#unreachedMs.set(seatId, this.#options.clock.monotonicMs());
+    else this.#unreachedMs.delete(seatId);
+  }
+
+  /** Returns the monotonic time at which an INVITE of either node last had no response, unless the phone has rung since. */
+  findUnreachedMs(seatId: string): number | undefined {
+    return this.#unreachedMs.get(seatId);
+  }
+
+  /**
+   * Records the result of a check. Does nothing if the phone has registered again in the meantime.
+   * @returns The binding that takes the place of the given one.
+   */
+  setHealth({ entry, binding }: RegisteredPhone, health: Health): Binding {
     const { persist, notifyAcd, listener, log } = this.#options;
     const side = entry.bindings.includes(binding) ? 'bindings' : 'partnerBindings';
     const wasDisconnected = binding.isDisconnected ?? false;
-    const { isDisconnected = wasDisconnected, answersOptions = binding.answersOptions } = health;
-    const isSame = isDisconnected === wasDisconnected && answersOptions === binding.answersOptions;
-    if (isSame || !entry[side].includes(binding)) return;
-    entry[side] = entry[side].map((one) => (one === binding ? { ...one, ...health } : one));
+    const changed = { ...binding, ...health };
+    const { isDisconnected = false, isSilent = false, answersOptions } = changed;
+    const isSame =
+      isDisconnected === wasDisconnected &&
+      isSilent === (binding.isSilent ?? false) &&
+      answersOptions === binding.answersOptions;
+    if (isSame || !entry[side].includes(binding)) return binding;
+    entry[side] = entry[side].map((one) => (one === binding ? changed : one));
     const seatId = entry.seat.id;
     if (isDisconnected !== wasDisconnected)
       log.info(
@@ -121,6 +148,7 @@ export class SeatRegistrar {
     notifyAcd(entry);
     persist(entry);
     if (side === 'bindings') listener.onPublish({ kind: 'bindings', seatId, bindings: entry.bindings });
+    return changed;
   }
 
   /** Replaces the seat's registrations on the partner. */

@@ -103,6 +103,7 @@ export class SeatRegistry {
     const findAgent = (agentId: string): TelephonyAgent | undefined => this.#agents.get(agentId);
     this.registrar = new SeatRegistrar({
       entries: () => this.#seats.values(),
+      findEntry: (seatId) => this.#seats.get(seatId),
       persist,
       notifyAcd,
       listener,
@@ -278,6 +279,8 @@ export class SeatRegistry {
     switch (message.kind) {
       case 'bindings':
         this.registrar.setPartnerBindings(entry, message.bindings);
+        if (message.isUnreached !== undefined)
+          this.registrar.setUnreached(entry.seat.id, message.isUnreached);
         break;
       case 'yourBindings':
         this.registrar.restoreFromPartner(entry, message.bindings);

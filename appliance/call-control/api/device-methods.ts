@@ -18,6 +18,7 @@ import {
   type SeatDraft,
 } from '#firmware-config/changes/change-devices.js';
 import { planLines } from '#firmware-config/derive/carrier-lines.js';
+import { planCompleteNumbers } from '#firmware-config/derive/complete-numbers.js';
 import { admittedNetworksOf, deviceRevisionOf, omit, optionsOf } from '#firmware-config/derive/devices.js';
 import { planPhoneServers } from '#firmware-config/derive/phone-servers.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
@@ -48,7 +49,7 @@ export interface DeviceParts {
   readonly prompts: Pick<PromptResolver, 'has'>;
   readonly rejectedMedia: Pick<RejectedMediaMonitor, 'list' | 'onFlows'>;
   readonly lineTest: LineTest;
-  readonly phoneMonitor: Pick<PhoneMonitor, 'cutOffSeatIds' | 'hasAddress'>;
+  readonly phoneMonitor: Pick<PhoneMonitor, 'cutOffSeatIds' | 'hasAddress' | 'findRespondedWallMs'>;
   readonly refusedCalls: Pick<RefusedCalls, 'findRefusal' | 'findRungWallMs'>;
   readonly askEngine: Client<SipEngineContract>;
   readonly site: Site;
@@ -162,6 +163,10 @@ function configMethods(parts: DeviceParts) {
       return {
         ...secretsOf(site, devices.accepted.config, seat),
         featureCodes: telephony.featureCodes,
+        completeNumbers: planCompleteNumbers({
+          devices: devices.accepted.config,
+          routing: runtimeConfig.routing.accepted.config,
+        }),
         language: telephony.prompts.languageOrder[0] ?? 'zh',
         utcOffsetMinutes: zoneOffsetMs(parts.clock.wallMs(), site.timeZone) / MINUTE_MS,
       };

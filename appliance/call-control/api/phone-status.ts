@@ -23,7 +23,8 @@ export function phoneAlarms({ control, phoneMonitor }: DeviceParts): readonly Se
 
 function stateOf(binding: Binding, isLive: boolean): PhoneRegistration['state'] {
   if (!isLive) return 'ended';
-  if (binding.isDisconnected === true) return binding.connection === undefined ? 'silent' : 'disconnected';
+  if (binding.isDisconnected === true)
+    return binding.connection === undefined || binding.isSilent === true ? 'silent' : 'disconnected';
   return binding.answersOptions === false ? 'unconfirmed' : 'usable';
 }
 
@@ -40,13 +41,17 @@ function reportPhones({ control, runtimeConfig, phoneMonitor, refusedCalls, cloc
     const refusedCall = refusedCalls.findRefusal(seatId);
     const rungWallMs = refusedCalls.findRungWallMs(seatId);
     return {
-      registrations: shown.map((binding) => ({
-        address: binding.source ?? '',
-        transport: binding.connection ?? 'udp',
-        userAgent: binding.userAgent ?? '',
-        registeredWallMs: binding.registeredWallMs ?? binding.sinceWallMs,
-        state: stateOf(binding, live.length > 0),
-      })),
+      registrations: shown.map((binding) => {
+        const respondedWallMs = phoneMonitor.findRespondedWallMs(binding);
+        return {
+          address: binding.source ?? '',
+          transport: binding.connection ?? 'udp',
+          userAgent: binding.userAgent ?? '',
+          registeredWallMs: binding.registeredWallMs ?? binding.sinceWallMs,
+          ...(respondedWallMs !== undefined && { respondedWallMs }),
+          state: stateOf(binding, live.length > 0),
+        };
+      }),
       ...(cutOff.has(seatId) && { isCutOff: true }),
       ...(refusedCall && nowWallMs - refusedCall.atWallMs <= REFUSAL_SHOWN_MS && { refusedCall }),
       ...(rungWallMs !== undefined && { rungWallMs }),

@@ -7,7 +7,7 @@ import type { Log } from '#cluster/base/log.js';
 import type { SpeechStart, Utterance } from '#cluster/contracts/speech.js';
 import type { MediaStatistics } from '../ports/media-port.js';
 import type { LegEvent } from '../ports/signalling-port.js';
-import type { CallState, CallStep, EndReason } from './model/call-types.js';
+import type { CallState, CallStep, EndReason, RingingLeg } from './model/call-types.js';
 
 interface CallChange {
   /** The state of the call after the change. */
@@ -37,6 +37,8 @@ export interface CallEventMap {
   readonly dtmf: CallChange & { readonly legId: string; readonly digit: string };
   /** A leg has ended or its INVITE has failed. `call` is the state before the call handles that. */
   readonly legOver: CallChange & { readonly event: Extract<LegEvent, { kind: 'ended' | 'failed' }> };
+  /** The INVITE of a ringing leg has had no response, not even 100. Repeated every 2 s until it has. */
+  readonly noResponse: { readonly call: CallState; readonly leg: RingingLeg };
   /** A party has begun to speak. Emitted only where speech recognition is enabled. */
   readonly speechStarted: CallChange & { readonly start: SpeechStart };
   /** A party has finished an utterance. Its text is patient data and must not be logged or replicated. */

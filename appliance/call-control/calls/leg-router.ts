@@ -104,7 +104,9 @@ export class LegRouter implements LegClaims {
     if (event.kind === 'key') this.#onDigit({ ...event, transport: 'info' });
     else if (event.kind === 'noResponse') {
       const leg = call.state.ringing[legId];
-      if (leg !== undefined) onNoResponse(leg);
+      if (leg === undefined) return;
+      events.emit('noResponse', { call: call.state, leg });
+      onNoResponse(leg);
     } else {
       if (event.kind === 'ended' && call.state.caller.legId === legId) onCallerGone(call.state, event);
       // Allow forwarding first, because a call with no ringing leg left is ended.

@@ -16,6 +16,7 @@ import type { Devices } from '#cluster/schema/devices.js';
 import { SignedFile } from './signed-file.js';
 import { openChecksummed, withChecksum } from '#firmware-config/load/config-checksum.js';
 import type { ChangeToCheck } from '#firmware-config/changes/check-change.js';
+import { checkCutShort, type Numbering } from '#firmware-config/derive/complete-numbers.js';
 import { checkTelephony } from '#firmware-config/validate/check-telephony.js';
 import type { ChangedConfigs } from '#firmware-config/changes/check-together.js';
 import { invalidConfig, type ConfigKind } from '#cluster/schema/problems.js';
@@ -157,8 +158,8 @@ class StoredRuntimeConfig implements RuntimeConfig {
         formerIds: this.staff.accepted.config.seats.map(({ id }) => id),
         routedTrunkIds: this.#rules.outbound.flatMap(({ trunkIds }) => trunkIds),
       }),
-      check: (config, before) =>
-        this.#check({
+      check: async (config, before) => {
+        const text = await this.#check({
           kind: 'devices',
           config,
           ...(before === undefined ? {} : { before }),
@@ -166,7 +167,13 @@ class StoredRuntimeConfig implements RuntimeConfig {
           telephony: this.#withSettings(given.telephony),
           routing: this.#rules,
           site: options.site,
-        }),
+        });
+        if (before !== undefined)
+          this.#assertNotCutShort('devices', {
+            devices: openChecksummed('devices', JSON.parse(text)).config as Devices,
+          });
+        return text;
+      },
       checkCompatible: (config) => {
         const telephony = withStaff(withDevices(given.telephony, config), this.staff.accepted.config);
         this.#checkCompatible('devices', this.#withSettings(telephony), this.#rules);
@@ -222,6 +229,9 @@ class StoredRuntimeConfig implements RuntimeConfig {
         this.#check({ kind: 'routing', config, telephony: this.#currentTelephony(), site: options.site }),
       checkCompatible: (config) => {
         this.#checkCompatible('routing', this.#currentTelephony(), config);
+      },
+      checkActivation: (routing) => {
+        this.#assertNotCutShort('routing', { routing });
       },
     });
     this.flows = new FlowConfig({
@@ -314,9 +324,11 @@ class StoredRuntimeConfig implements RuntimeConfig {
     const texts = JSON.parse(await check(question)) as ChangedConfigs<string>;
     const flowsText = flows && (await this.#checkFlows(flows, texts.routing));
     const checked = openChecksummed('devices', JSON.parse(texts.devices)).config as Devices;
+    const routing = openChecksummed('routing', JSON.parse(texts.routing)).config as Routing;
+    this.#assertNotCutShort('devices', { devices: checked, routing });
     const weakenings = [
       this.devices.listWeakenings(checked),
-      this.routing.listWeakenings(openChecksummed('routing', JSON.parse(texts.routing)).config as Routing),
+      this.routing.listWeakenings(routing),
       flowsText === undefined
         ? []
         : this.flows.listWeakenings(openChecksummed('flows', JSON.parse(flowsText)).config as Flows),
@@ -411,6 +423,13 @@ class StoredRuntimeConfig implements RuntimeConfig {
     if (!this.#isOpen && kind !== 'routing') return;
     const { site } = this.#options;
     const problems = checkTelephony(withoutOrphanedQueues(telephony, routing), { routing, site });
+    if (problems.length > 0) throw invalidConfig(kind, problems);
+  }
+
+  /** Only a user's change is checked. A version that is already in the store is always accepted. */
+  #assertNotCutShort(kind: ConfigKind, change: Partial<Numbering>): void {
+    const before = { devices: this.devices.accepted.config, routing: this.#rules };
+    const problems = checkCutShort(before, { ...before, ...change });
     if (problems.length > 0) throw invalidConfig(kind, problems);
   }
 

@@ -26,6 +26,11 @@ export interface VersionedConfigOptions<T extends object> extends Omit<
    * @throws CONFIG_INVALID if it is not.
    */
   readonly checkCompatible: (config: T) => void;
+  /**
+   * Checks that a user may replace the config in use with this one.
+   * @throws CONFIG_INVALID if not.
+   */
+  readonly checkActivation?: (config: T) => void;
   /** For a config on which a patient's identity check depends. */
   readonly listWeakenings?: ListWeakenings<T>;
 }
@@ -86,7 +91,7 @@ export class VersionedConfig<T extends object> {
    */
   async activate(version: number, by: string, insteadOf?: number, approved?: string): Promise<ConfigVersion> {
     const { configVersions, kind } = this.#options;
-    assertApproved(this.listWeakenings(await this.read(version)), approved);
+    this.#admit(await this.read(version), approved);
     return this.#waitUntilActive(await configVersions.activate(kind, version, by, insteadOf));
   }
 
@@ -98,7 +103,7 @@ export class VersionedConfig<T extends object> {
     const { configVersions, kind } = this.#options;
     const admit = async (version: number): Promise<void> => {
       const { json } = await configVersions.getVersion(kind, version);
-      assertApproved(this.listWeakenings(openChecksummed(kind, JSON.parse(json)).config as T), approved);
+      this.#admit(openChecksummed(kind, JSON.parse(json)).config as T, approved);
     };
     return this.#waitUntilActive(await configVersions.rollBack(kind, by, insteadOf, admit));
   }
@@ -106,6 +111,11 @@ export class VersionedConfig<T extends object> {
   /** Compares a config with the one in use. */
   listWeakenings(next: T): readonly string[] {
     return this.#options.listWeakenings?.(this.accepted.config, next) ?? [];
+  }
+
+  #admit(config: T, approved: string | undefined): void {
+    this.#options.checkActivation?.(config);
+    assertApproved(this.listWeakenings(config), approved);
   }
 
   async #waitUntilActive(activated: ConfigVersion): Promise<ConfigVersion> {

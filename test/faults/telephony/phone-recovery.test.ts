@@ -145,6 +145,18 @@ spec('recovery of phones and callers', { deadlineMs: 120_000 }, (it, before) => 
     await untilSeat('a', '8006', 'unreachable');
   });
 
+  it('notices a frozen TLS phone whose connection stays open, and takes it back when it recovers', async (t) => {
+    const server = SERVICE_ADDRESSES.a;
+    const { program } = await logIn(t, { extension: '8012', server, transport: 'tls', more: SRTP });
+    await untilSeat('a', '8012', 'ready');
+    t.defer(() => void program.child.kill('SIGCONT'));
+    // The kernel keeps acknowledging, so TCP keep-alives would never notice.
+    program.child.kill('SIGSTOP');
+    await untilSeat('a', '8012', 'unreachable');
+    program.child.kill('SIGCONT');
+    await untilSeat('a', '8012', 'ready');
+  });
+
   it('records each step once for a call that outlives the reboot of its node', async () => {
     await bringBack('b');
     const phone = await lab.plugIn('8005', { policy: { kind: 'answer', afterMs: 0 } });

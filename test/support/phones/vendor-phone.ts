@@ -2,11 +2,23 @@
  * A desk phone of each vendor, which knows only its provisioning file and its maker's defaults. It shares no code with the
  * renderers. The sources:
  *
- * - Grandstream: GRP2600 Administration Guide 1.0.5.15, "Dial Plan", and the maker's commented template for GXP21xx firmware
- *   1.0.9.127 as FusionPBX ships it, which gives each P-value's default. Wazo's plugin gives the key modes of GRP.
- * - Poly: SoundPoint IP Administrator's Guide, SIP 3.1, "Digit Map" and "Soft Keys", and Polycom's FAQ "Unable to Dial number
- *   if Off Hook", which gives the default map.
- * - Yealink and Fanvil: the templates of FusionPBX and Wazo. Neither bars a string by default.
+ * - Grandstream: the GRP2600 Administration Guide 1.0.5.15, "Dial Plan", gives the syntax, and says that a rule of fixed length
+ *   is sent at once. It does not say whether that holds if `x+` matches too; this model assumes so. The maker's commented
+ *   template for GXP21xx firmware 1.0.9.127, as FusionPBX ships it, gives the accounts' P-values and their defaults. Wazo's
+ *   plugin gives the key modes of GRP, and numbers a key's account from 0. Keys 7 and 8 (P23800 and up) are known only from two
+ *   other provisioning programs.
+ * - Poly: the SoundPoint IP Administrator's Guide, SIP 3.1, "Digit Map" and "Soft Keys"; the technical bulletin for SIP 2.1
+ *   (shortest match, `impossibleMatchHandling`, `removeEndOfDial`); the FAQ "Unable to Dial number if Off Hook" (the default
+ *   map, one timeout per rule); the guide for UC Software 5.8, "Macro Actions" (no field names a line); and the VVX addendum for
+ *   UC Software 4.1.6 (`reg.x.server.y.*`, a retry of 10 to 120 s).
+ * - Yealink: the SIP-T41P user guide, "Dial Plan" (`x`, ranges, and a dial-now rule leaves after 1 s). The maker's commented
+ *   T46G templates, as FusionPBX ships them, give the values of the registration retry, keep-alive, `cid_source`, language,
+ *   summer time and `dsskey_deal_type`. Wazo's plugin gives SRTP, the second server and `notify_reboot_enable`.
+ * - Fanvil: the X5 manual, "Dial Peer" (`x`, ranges, full matching). Wazo's plugin gives the lines, backup server, keys,
+ *   language, time zone, DTMF and provisioning, and 3 for TLS, where FusionPBX writes 2. FusionPBX's X5U and V64 templates give
+ *   the retry, the TLS version's name and `MatchToSend`, and VoIP Domain's X1SP template the place of `dialplan` and `alertInfo`.
+ *
+ * Neither Yealink nor Fanvil bars a string by default.
  */
 import { DOMParser } from '@xmldom/xmldom';
 import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
@@ -22,7 +34,9 @@ export interface VendorPhone {
   readonly account: Account;
   /** What the phone sends after these keys and a pause, with the handset lifted. Undefined if it sends nothing. */
   dial(keys: string): string | undefined;
-  /** What each speed-dial key dials, by its label. */
+  /** What the phone sends while these keys are pressed, without waiting for its timeout. */
+  sendAtOnce(keys: string): string | undefined;
+  /** What each speed-dial key of the chosen line dials, by its label. */
   readonly keys: Readonly<Record<string, string>>;
   /** Whether a speed-dial key transfers the current call instead of placing a new one. */
   readonly transfersWithKeys: boolean;
@@ -54,7 +68,8 @@ const DEFAULTS: Readonly<Record<Vendor, Readonly<Record<string, string>>>> = {
     'reg.1.server.1.registerRetry.baseTimeOut': '60',
   },
 };
-const KEY_NUMBERS = [1, 2, 3, 4, 5, 6];
+const KEY_NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8];
+const RULE_NUMBERS = Array.from({ length: 20 }, (_, index) => index + 1);
 
 /** Returns the attributes by name, and the leaves by their path below the root, such as `sip/line1/RegisterAddr`. */
 function readXml(content: string): Record<string, string> {
@@ -88,6 +103,12 @@ function findShortest(keys: string, isComplete: (start: string) => boolean): str
   return Array.from(keys, (_, index) => keys.slice(0, index + 1)).find(isComplete);
 }
 
+/** Returns the shortest beginning of `keys` that one of these rules matches whole. */
+function matchRules(rules: readonly string[], keys: string): string | undefined {
+  const patterns = rules.map((rule) => new RegExp(`^${rule.replaceAll('*', '\\*').replaceAll('x', '\\d')}$`));
+  return findShortest(keys, (start) => patterns.some((pattern) => pattern.test(start)));
+}
+
 function account(
   [user, password]: readonly [string, string],
   servers: readonly (readonly [address: string, port: string])[],
@@ -107,11 +128,11 @@ function account(
   };
 }
 
-function yealink(read: Read): VendorPhone {
+function yealink(read: Read, line: 1 | 2): VendorPhone {
   const own: Read = (name) => read(`account.1.${name}`);
-  const dialNow = KEY_NUMBERS.map((number) => read(`dialplan.dialnow.rule.${String(number)}`));
+  const dialNow = RULE_NUMBERS.map((number) => read(`dialplan.dialnow.rule.${String(number)}`));
   const keys = KEY_NUMBERS.map((number) => `linekey.${String(number)}.`).filter(
-    (key) => read(`${key}type`) === '13',
+    (key) => read(`${key}type`) === '13' && read(`${key}line`) === String(line),
   );
   return {
     account: account(
@@ -120,20 +141,22 @@ function yealink(read: Read): VendorPhone {
       own('sip_server.1.transport_type') === '2',
       own('srtp_encryption') === '2',
     ),
-    dial: (typed) =>
-      findShortest(typed, (start) => dialNow.includes(start)) ??
-      beforeHash(typed, read('features.key_as_send') === '1'),
+    dial: (typed) => matchRules(dialNow, typed) ?? beforeHash(typed, read('features.key_as_send') === '1'),
+    sendAtOnce: (typed) => matchRules(dialNow, typed),
     keys: Object.fromEntries(keys.map((key) => [read(`${key}label`), read(`${key}value`)])),
     transfersWithKeys: read('transfer.dsskey_deal_type') !== '0',
     retrySeconds: Number(own('reg_fail_retry_interval')),
   };
 }
 
-function fanvil(read: Read): VendorPhone {
+function fanvil(read: Read, line: 1 | 2): VendorPhone {
   const own: Read = (name) => read(`sip/line1/${name}`);
   const keys = KEY_NUMBERS.map((number) => `dsskey/dssSide1/Fkey${String(number)}/`).filter(
-    (key) => read(`${key}Type`) === '1',
+    (key) => read(`${key}Type`) === '1' && read(`${key}Value`).endsWith(`@${String(line)}/f`),
   );
+  const rules = RULE_NUMBERS.map((number) => `call/dialplan${String(number)}/`)
+    .filter((rule) => read(`${rule}MatchToSend`) === '1')
+    .map((rule) => read(`${rule}Number`));
   return {
     // It registers with its backup server only after the first has failed.
     account: account(
@@ -142,9 +165,10 @@ function fanvil(read: Read): VendorPhone {
       own('Transport') === '3',
       own('MediaCrypto') === '1',
     ),
-    dial: (typed) => beforeHash(typed, read('call/basic/DialbyPound') === '1'),
+    dial: (typed) => matchRules(rules, typed) ?? beforeHash(typed, read('call/basic/DialbyPound') === '1'),
+    sendAtOnce: (typed) => matchRules(rules, typed),
     keys: Object.fromEntries(
-      keys.map((key) => [read(`${key}Title`), read(`${key}Value`).replace(/@1\/f$/, '')]),
+      keys.map((key) => [read(`${key}Title`), read(`${key}Value`).replace(/@\d\/f$/, '')]),
     ),
     // The templates do not explain the values of MemoryKeytoBXfer, so the worse case is assumed.
     transfersWithKeys: true,
@@ -159,10 +183,18 @@ function grandstream(read: Read, line: 1 | 2): VendorPhone {
   const rules = plan.replaceAll(/[{} ]/g, '').split('|');
   const isMatch = (rule: string, text: string): boolean =>
     new RegExp(`^${rule.replaceAll('*', '\\*').replaceAll('x', '\\d')}$`).test(text);
-  // The modes of a GRP model: 0 is speed dial.
-  const keys = KEY_NUMBERS.map((number) => 2 * (number - 1)).filter(
-    (at) => read(`P${String(1363 + at)}`) === '0',
-  );
+  const fixedRules = rules.filter((rule) => !rule.endsWith('+'));
+  // The mode, account, label and value of keys 3 to 8. On a GRP model, mode 0 is speed dial.
+  const keys = [
+    [1367, 1368, 1469, 1470],
+    [1369, 1370, 1471, 1472],
+    [1371, 1372, 1473, 1474],
+    [1373, 1374, 1475, 1476],
+    [23_800, 23_801, 23_802, 23_803],
+    [23_804, 23_805, 23_806, 23_807],
+  ]
+    .map((values) => values.map((value) => read(`P${String(value)}`)))
+    .filter(([mode, index]) => mode === '0' && index === String(line - 1));
   return {
     account: {
       ...account(
@@ -174,24 +206,19 @@ function grandstream(read: Read, line: 1 | 2): VendorPhone {
       challengesResync: read('P4428') === '0',
     },
     dial(typed) {
-      // A rule of fixed length is sent as soon as it matches.
-      const fixed = findShortest(typed, (start) =>
-        rules.some((rule) => !rule.endsWith('+') && isMatch(rule, start)),
-      );
-      const sent = fixed ?? beforeHash(typed, sendKey === '1') ?? '';
+      const sent = matchRules(fixedRules, typed) ?? beforeHash(typed, sendKey === '1') ?? '';
       // Its own codes, such as *16 and *17 for SRTP, are among those of two digits.
       if (localCodes === '1' && /^\*\d\d$/.test(sent)) return undefined;
       return rules.some((rule) => isMatch(rule, sent)) ? sent : undefined;
     },
-    keys: Object.fromEntries(
-      keys.map((at) => [read(`P${String(1465 + at)}`), read(`P${String(1466 + at)}`)]),
-    ),
+    sendAtOnce: (typed) => matchRules(fixedRules, typed),
+    keys: Object.fromEntries(keys.map(([, , label = '', value = '']) => [label, value])),
     transfersWithKeys: false,
     retrySeconds: Number(read('P138')),
   };
 }
 
-function poly(read: Read): VendorPhone {
+function poly(read: Read, line: 1 | 2): VendorPhone {
   const own: Read = (name) => read(`reg.1.${name}`);
   // A rule is a list of elements, each of which a full stop repeats any number of times.
   const rules = read('dialplan.digitmap')
@@ -210,7 +237,8 @@ function poly(read: Read): VendorPhone {
     );
   const sendsImpossible = read('dialplan.impossibleMatchHandling') === '0';
   const keys = KEY_NUMBERS.map((number) => `softkey.${String(number)}.`).filter(
-    (key) => read(`${key}enable`) === '1' && read('feature.enhancedFeatureKeys.enabled') === '1',
+    (key) =>
+      line === 1 && read(`${key}enable`) === '1' && read('feature.enhancedFeatureKeys.enabled') === '1',
   );
   return {
     account: account(
@@ -226,6 +254,7 @@ function poly(read: Read): VendorPhone {
       );
       return sent?.replace(read('dialplan.removeEndOfDial') === '1' ? /#?T?$/ : /T$/, '');
     },
+    sendAtOnce: (typed) => findShortest(typed, matches),
     keys: Object.fromEntries(
       keys.map((key) => [read(`${key}label`), read(`${key}action`).replace('$Tinvite$', '')]),
     ),
@@ -236,7 +265,7 @@ function poly(read: Read): VendorPhone {
 
 /**
  * @param content The provisioning file; undefined for a phone with only its defaults.
- * @param line The account whose dial plan is used. Only Grandstream has one for each.
+ * @param line The account whose keys and dial plan are used. Only Grandstream has a dial plan for each.
  */
 export function openVendorPhone(vendor: Vendor, content: string | undefined, line: 1 | 2 = 1): VendorPhone {
   const parse = vendor === 'yealink' ? readLines : readXml;

@@ -17,11 +17,16 @@ export interface Binding {
   /** The time of the last REGISTER. */
   readonly registeredWallMs?: number;
   readonly userAgent?: string;
-  /** The connection is gone and the phone does not accept a new one, or a UDP phone has stopped responding. */
+  /** The connection is gone and the phone does not accept a new one, or the phone has stopped responding. */
   readonly isDisconnected?: boolean;
-  /** Whether a UDP phone has responded to OPTIONS since it started. Absent until that is known. */
+  /** The phone has stopped responding, so its connection proves nothing even if it is still open. */
+  readonly isSilent?: boolean;
+  /** Whether the phone has responded to OPTIONS since it started. Absent until that is known. */
   readonly answersOptions?: boolean;
 }
+
+/** What the checks of a phone have found. */
+export type Health = Pick<Binding, 'isDisconnected' | 'isSilent' | 'answersOptions'>;
 
 export interface RegistrarRules {
   readonly expiresSecondsMin: number;

@@ -14,7 +14,13 @@ export type SeatMessage =
       readonly generation: number;
     }
   /** A seat's registrations on the sender, whichever node dispatches the seat. */
-  | { readonly kind: 'bindings'; readonly seatId: string; readonly bindings: readonly Binding[] }
+  | {
+      readonly kind: 'bindings';
+      readonly seatId: string;
+      readonly bindings: readonly Binding[];
+      /** True if an INVITE of the sender has just had no response, false if the phone has rung since. */
+      readonly isUnreached?: boolean;
+    }
   /** The receiver's own registrations, in case it has lost them; live state does not survive a power failure. */
   | { readonly kind: 'yourBindings'; readonly seatId: string; readonly bindings: readonly Binding[] }
   /** One of the sender's calls occupies a seat that the receiver dispatches. */

@@ -67,6 +67,7 @@ export const messages = {
   'phone.registeredAt': { en: 'Registered at', zh: '注册节点' },
   'phone.notRegistered': { en: 'Not registered', zh: '未注册' },
   'phone.lastRegistered': { en: 'last registered {time}', zh: '最近注册于 {time}' },
+  'phone.lastHeard': { en: 'last heard {time}', zh: '最近响应于 {time}' },
   'phone.seenAt': { en: 'Node {nodes}', zh: '节点 {nodes}' },
   'phone.seenFrom': { en: 'from {address}', zh: '来自 {address}' },
   'phone.strangers': {
@@ -344,6 +345,11 @@ export const messages = {
   'deviceOptions.policyHelp': {
     en: 'Unencrypted registrations and calls are then rejected. Emergency calls are always accepted.',
     zh: '启用后将拒绝未加密的注册和呼叫。急救呼叫始终放行。',
+  },
+  'deviceOptions.wait': { en: 'Phones wait for more digits', zh: '话机等待后续号码' },
+  'deviceOptions.waitHelp': {
+    en: 'If off, provisioned phones send 120 or a mobile number at once. Turn it on and resync the phones before you add a number such as 1201.',
+    zh: '关闭时，自动配置的话机拨完 120 或手机号即发出。添加 1201 这类号码前，请先开启并为话机同步配置。',
   },
   'deviceOptions.caUrl': { en: 'CA certificate URL for Yealink phones', zh: '亿联话机的 CA 证书地址' },
   'deviceOptions.caUrlHelp': {

@@ -13,6 +13,11 @@ const PhoneReport = Type.Object({
       transport: Type.String(),
       userAgent: Type.String(),
       registeredWallMs: Type.Number(),
+      respondedWallMs: Type.Optional(
+        Type.Number({
+          description: 'When the phone last responded to OPTIONS, if it has since it registered.',
+        }),
+      ),
       state: Type.Enum(REGISTRATION_STATES, {
         description: 'The phone is offered calls only if this is `usable` or `unconfirmed`.',
       }),

@@ -1,4 +1,6 @@
 import { PhoneMonitor } from '#appliance/call-control/agents/phone-monitor.js';
+import { RefusedCalls } from '#appliance/call-control/agents/refused-calls.js';
+import { examplePin } from '#ops/tooling/lab/example-telephony.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
@@ -23,12 +25,17 @@ function open(probeStatus: number) {
   const clock = new FakeClock();
   const [a, b] = [new FakeCallNode('a', clock), new FakeCallNode('b', clock)];
   a.connect(b);
-  const engine = { probeStatus, isUp: true, open: [] as string[] };
+  const engine = { probeStatus, isUp: true, open: [] as string[], probes: 0 };
   const monitor = new PhoneMonitor({
     seats: a.control.seats,
     partner: a.control.partner,
     connectedContacts: () => (engine.isUp ? Promise.resolve(engine.open) : Promise.reject(new Error('down'))),
-    signalling: { probe: () => Promise.resolve({ status: engine.probeStatus, isUntrusted: false }) },
+    signalling: {
+      probe: () => {
+        engine.probes += 1;
+        return Promise.resolve({ status: engine.probeStatus, isUntrusted: false });
+      },
+    },
     clock,
     log: openLog({ name: 'test', level: 'silent' }),
   });
@@ -110,27 +117,28 @@ spec('a TLS phone that is registered only at the partner', (it) => {
 });
 
 spec('a UDP phone', (it) => {
-  /** Returns when the phone has responded to its first probe. The next is due in 30 s. */
+  /** Returns when the phone has responded to its first probe. The next is due in 15 s. */
   async function openConfirmed() {
     const site = open(200);
     register(site.a, 'udp');
-    await site.clock.advance(31_000);
+    await site.clock.advance(16_000);
     site.engine.probeStatus = 408;
     return site;
   }
 
   it('is unreachable on both nodes when it stops responding, and reachable when it responds again', async () => {
     const { clock, b, engine, isReachable } = await openConfirmed();
-    await clock.advance(31_000);
+    await clock.advance(16_000);
     assert.equal([isReachable(), isReachable(b)], [false, false]);
     engine.probeStatus = 405;
-    await clock.advance(11_000);
+    await clock.advance(6000);
     assert.equal([isReachable(), isReachable(b)], [true, true]);
   });
 
   it('stays reachable after a single missed probe', async () => {
     const { clock, engine, isReachable } = await openConfirmed();
-    await clock.advance(30_200);
+    await clock.advance(14_700);
+    assert.is(engine.probes, 2);
     engine.probeStatus = 200;
     assert.ok(isReachable());
     await clock.advance(1000);
@@ -150,5 +158,87 @@ spec('a UDP phone', (it) => {
     await clock.advance(70_000);
     assert.ok(isReachable());
     assert.is(a.control.seats.ownBindingsOf('seat-8005')[0]?.answersOptions, false);
+  });
+});
+
+spec('a phone whose connection stays open', (it) => {
+  function openConnected(protocol: string) {
+    const site = open(408);
+    site.engine.open = [URI];
+    register(site.a, protocol);
+    return site;
+  }
+
+  it('is not probed while it refreshes its registration', async () => {
+    const { clock, a, engine, isReachable } = openConnected('tls');
+    for (let cseq = 2; cseq < 8; cseq += 1) {
+      await clock.advance(10_000);
+      register(a, 'tls', cseq);
+    }
+    assert.equal([engine.probes, isReachable()], [0, true]);
+  });
+
+  it('is unreachable once it has neither refreshed nor responded, and stays so until it responds', async () => {
+    const { clock, a, b, engine, monitor, isReachable } = openConnected('tls');
+    await clock.advance(17_000);
+    assert.equal([isReachable(), isReachable(b)], [false, false]);
+    await clock.advance(2000);
+    assert.not.ok(isReachable());
+    engine.probeStatus = 200;
+    const pluggedInWallMs = clock.wallMs();
+    await clock.advance(5000);
+    assert.equal([isReachable(), isReachable(b)], [true, true]);
+    assert.ok(monitor.findRespondedWallMs(a.control.seats.ownBindingsOf('seat-8005')[0]!)! > pluggedInWallMs);
+  });
+
+  it('keeps getting calls over TCP if it has never responded to OPTIONS', async () => {
+    const { clock, isReachable } = openConnected('tcp');
+    await clock.advance(70_000);
+    assert.ok(isReachable());
+  });
+});
+
+spec('a phone that ignores OPTIONS, and has not responded to an INVITE', (it) => {
+  /** The phone is registered at node a, which monitors it. */
+  async function openUnreached(callNode: 'a' | 'b') {
+    const site = open(408);
+    const { clock, a, [callNode]: node } = site;
+    const { events, seats, sip } = node.control;
+    const calls = new RefusedCalls({ events, seats, clock });
+    register(a, 'udp');
+    await a.control.phones.command('seat-8005', { kind: 'login', agentId: '1005', pin: examplePin('1005') });
+    await clock.advance(1100);
+    const legId = `${node.calls('13800138000', '01065129000')}-1`;
+    await clock.advance(2000);
+    sip.onLeg({ kind: 'noResponse', legId });
+    return { ...site, calls, ring: () => sip.onLeg({ kind: 'ringing', legId }) };
+  }
+
+  for (const callNode of ['a', 'b'] as const) {
+    it(`of node ${callNode} is unreachable on both nodes until it registers again`, async () => {
+      const { clock, a, b, calls, isReachable } = await openUnreached(callNode);
+      await clock.advance(600);
+      assert.equal(
+        [isReachable(), isReachable(b), calls.findRefusal('seat-8005')?.status],
+        [false, false, 408],
+      );
+      register(a, 'udp', 2);
+      await clock.advance(30_000);
+      assert.equal([isReachable(), isReachable(b)], [true, true]);
+    });
+
+    it(`of node ${callNode} stays reachable if it then rings`, async () => {
+      const { clock, b, ring, isReachable } = await openUnreached(callNode);
+      ring();
+      await clock.advance(20_000);
+      assert.equal([isReachable(), isReachable(b)], [true, true]);
+    });
+  }
+
+  it('stays reachable if it responds to OPTIONS after all', async () => {
+    const { clock, engine, isReachable } = await openUnreached('a');
+    engine.probeStatus = 200;
+    await clock.advance(600);
+    assert.equal([engine.probes, isReachable()], [1, true]);
   });
 });

@@ -15,7 +15,11 @@ function open() {
   const { control, telephony } = node;
   const ofEngine = { reason: 'password', address: ADDRESS, atWallMs: clock.wallMs() };
   const sources = [{ reason: 'notTls', address: ADDRESS, atWallMs: clock.wallMs() }];
-  const phoneMonitor = { hasAddress: true, cutOffSeatIds: [] as string[] };
+  const phoneMonitor = {
+    hasAddress: true,
+    cutOffSeatIds: [] as string[],
+    findRespondedWallMs: (): number | undefined => undefined,
+  };
   const parts = {
     control,
     runtimeConfig: { telephony },
@@ -25,14 +29,14 @@ function open() {
     clock,
   } as unknown as DeviceParts;
   let cseq = 0;
-  const register = (expiresSeconds: number, aor = '8005'): void => {
+  const register = (expiresSeconds: number, aor = '8005', protocol = 'udp'): void => {
     control.sip.onRegister({
       user: '8005',
       aor,
       isRemoveAll: false,
       sipCallId: 'r',
       cseq: (cseq += 1),
-      source: { address: ADDRESS, port: 5060, protocol: 'udp' },
+      source: { address: ADDRESS, port: 5060, protocol },
       userAgent: 'Fanvil X3U 2.4.5',
       contacts: [{ uri: `sip:8005@${ADDRESS}`, expiresSeconds, instance: undefined, regId: undefined }],
     });
@@ -56,6 +60,19 @@ spec("a node's report about a phone", (it) => {
     ofEngine.atWallMs -= 7 * DAY_MS;
     assert.is(await reasonAfter('8005', 90), undefined);
     assert.is(await reasonAfter('8006', 90), 'otherSeat');
+  });
+
+  it('has the time of its last response, and tells silence from a closed connection', async () => {
+    const { node, phoneMonitor, register, report } = open();
+    const { registrar } = node.control.seats;
+    register(60, '8005', 'tls');
+    phoneMonitor.findRespondedWallMs = () => 1234;
+    const stateWith = async (isSilent: boolean) => {
+      registrar.setHealth(registrar.list(false)[0]!, { isDisconnected: true, isSilent });
+      return (await report()).registrations.map(({ state, respondedWallMs }) => [state, respondedWallMs]);
+    };
+    assert.equal(await stateWith(false), [['disconnected', 1234]]);
+    assert.equal(await stateWith(true), [['silent', 1234]]);
   });
 
   it('has the address, the model and the last registration, also after that has expired', async () => {

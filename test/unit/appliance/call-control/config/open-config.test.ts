@@ -356,6 +356,43 @@ spec('phones and trunks', (it) => {
     assert.equal([removedMs - 1, removedMs + 1_800_000, Infinity].map(isAdmitted), [true, false, false]);
   });
 
+  it('refuse a number that provisioned phones would cut short, until the phones wait for more digits', async (t) => {
+    const { config, change } = await open(makeFolder(t));
+    const { routing, staff, settings, devices } = config;
+    const addWard = () => change({ kind: 'addPhones', phones: [{ extension: '1201' }] });
+    const { numbers } = routing.accepted.config;
+    const withWard = {
+      ...routing.accepted.config,
+      numbers: [...numbers, { ...numbers[2]!, id: 'ward', number: '1192' }],
+    };
+    const { version } = await routing.propose(withWard, 'li');
+    const imported = {
+      routing: withWard,
+      staff: staff.accepted.config,
+      settings: settings.accepted.config,
+      devices: devices.accepted.config,
+    };
+    await assertRejects(addWard(), /0\.extension: provisioned phones would call 120 /);
+    await assertRejects(routing.activate(version, 'li'), /would call 119 /);
+    await assertRejects(config.replaceAll(imported, 'li'), /would call 119 /);
+
+    const options = optionsOf(devices.accepted.config);
+    await change({ kind: 'changeOptions', options: { ...options, phonesWaitForDigits: true } });
+    await addWard();
+    await routing.activate(version, 'li');
+    await change({ kind: 'changeOptions', options });
+    const methods = deviceMethods({
+      runtimeConfig: config,
+      site,
+      clock: new FakeClock(),
+    } as unknown as DeviceParts);
+    const { completeNumbers } = await methods.phoneSecrets({ id: 'seat-8012' });
+    assert.equal(
+      completeNumbers.filter((number) => number.length === 3),
+      ['110', '122'],
+    );
+  });
+
   it('are replaced together with the routing that depends on them, or not at all', async (t) => {
     const { config } = await open(makeFolder(t));
     const renamed = (one: object): unknown => JSON.parse(JSON.stringify(one).replaceAll('"main"', '"first"'));

@@ -30,6 +30,10 @@ export interface PhoneCause {
 export interface PhoneVerdict {
   /** The nodes with which the phone has a usable registration. */
   readonly nodes: readonly string[];
+  /** Those of `nodes` at which the phone does not respond to OPTIONS, so that it may be gone. */
+  readonly doubtfulNodes: readonly string[];
+  /** The phone's last REGISTER or response at any node. */
+  readonly heardWallMs: number | undefined;
   /** The latest registration from each address. Several devices may share a seat's account. */
   readonly devices: readonly PhoneRegistration[];
   readonly causes: readonly PhoneCause[];
@@ -46,6 +50,11 @@ function registrationsOf({ phones }: NodeStatus, seatId: string): readonly Phone
 /** Release 1.4 reports only the contacts. */
 function isRegisteredAt(status: NodeStatus, seatId: string): boolean {
   return status.phones?.[seatId]?.registrations.some(isUsable) ?? (status.contacts[seatId] ?? []).length > 0;
+}
+
+function isDoubtfulAt(status: NodeStatus, seatId: string): boolean {
+  const states = registrationsOf(status, seatId).map(({ state }) => state);
+  return states.includes('unconfirmed') && !states.includes('usable');
 }
 
 function diagnoseCall({ status }: RefusedCall): CallProblem {
@@ -145,5 +154,14 @@ export function judgePhone(
     ...(isRegistered ? findCallCauses(statuses, seatId) : []),
   ]);
   const isUnexplained = !isRegistered && causes.length === 0;
-  return { nodes, devices, causes: isUnexplained ? [{ text: 'phoneState.neverSeen', nodes: [] }] : causes };
+  const heard = registrations.map(
+    ({ registeredWallMs, respondedWallMs = registeredWallMs }) => respondedWallMs,
+  );
+  return {
+    nodes,
+    doubtfulNodes: statuses.flatMap((status) => (isDoubtfulAt(status, seatId) ? status.node : [])),
+    heardWallMs: heard.length === 0 ? undefined : Math.max(...heard),
+    devices,
+    causes: isUnexplained ? [{ text: 'phoneState.neverSeen', nodes: [] }] : causes,
+  };
 }

@@ -130,6 +130,11 @@ function OptionsForm({
         ))}
       </div>
       <p className="hint">{t('deviceOptions.policyHelp')}</p>
+      <SwitchField
+        name="phonesWaitForDigits"
+        label={t('deviceOptions.wait')}
+        extra={t('deviceOptions.waitHelp')}
+      />
       <TextField
         name="phoneCaUrl"
         label={t('deviceOptions.caUrl')}

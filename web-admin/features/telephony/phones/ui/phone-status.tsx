@@ -65,15 +65,19 @@ export function PhoneStatus({
     ({ snapshot }) => snapshot?.seats.find((seat) => seat.seatId === seatId)?.isReachable ?? true,
   );
   if (verdict === undefined) return null;
-  const { nodes, devices, causes } = verdict;
+  const { nodes, doubtfulNodes, heardWallMs, devices, causes } = verdict;
+  const colourOf = (node: string): string => (doubtfulNodes.includes(node) ? 'orange' : 'green');
   return (
     <>
       {nodes.length === 0 ? <Tag color="red">{t('phone.notRegistered')}</Tag> : null}
       {nodes.map((node) => (
         <span key={node}>
-          <Tag color={isReachable ? 'green' : 'default'}>{node.toUpperCase()}</Tag>{' '}
+          <Tag color={isReachable ? colourOf(node) : 'default'}>{node.toUpperCase()}</Tag>{' '}
         </span>
       ))}
+      {heardWallMs === undefined ? null : (
+        <span className="hint">{t('phone.lastHeard', { time: dateTime(heardWallMs) })}</span>
+      )}
       {devices.map(({ address, transport, userAgent, registeredWallMs }) => (
         <div key={address} className="hint">
           {[

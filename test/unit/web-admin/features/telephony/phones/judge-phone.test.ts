@@ -102,6 +102,17 @@ spec('the state of a phone on the Phones page', (it) => {
       assert.equal([nodes.join(''), ...causes.map((one) => `${one.text} ${one.nodes.join('')}`)], expected);
     });
 
+  it('says when any node last heard the phone, and where the phone may be gone', () => {
+    const statuses = [
+      at('a', { registrations: [registration({ respondedWallMs: 250 })] }),
+      at('b', having('unconfirmed')),
+    ];
+    const { heardWallMs, doubtfulNodes } = judgePhone('s', statuses, [], []);
+    assert.equal([heardWallMs, doubtfulNodes], [250, ['b']]);
+    assert.is(judgePhone('s', [at('a', having('silent'))], [], []).heardWallMs, 100);
+    assert.is(judgePhone('s', [at('a')], [], []).heardWallMs, undefined);
+  });
+
   it('has the latest registration of each device', () => {
     const [later, second] = [registration({ registeredWallMs: 300 }), registration({ address: '10.0.0.6' })];
     const statuses = [

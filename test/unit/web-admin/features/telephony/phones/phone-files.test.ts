@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import { planCompleteNumbers } from '#firmware-config/derive/complete-numbers.js';
 import { planPhoneServers } from '#firmware-config/derive/phone-servers.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { findMac, renderPhoneFile } from '#web-admin/features/telephony/phones/model/phone-files.js';
@@ -51,8 +52,8 @@ const GUIDE_CODES = [...GUIDE.matchAll(/`(\*\d[\d*]*\d?#?)`/g)].flatMap(([, code
 );
 const NUMBERS = {
   emergency: ['110', '119', '120', '122', '999'],
-  service: ['114', '10086', '12320', '12345', '95588', '96120', '4008123123', '8008101234'],
-  extension: ['0', '801', '8005', '8110', '2119', '1201', '61234'],
+  service: ['114', '10086', '12123', '12320', '12345', '95588', '96120', '4008123123', '8008101234'],
+  extension: ['0', '801', '8005', '8110', '2119', '1210', '61234'],
   local: ['65129000', '80051234', '2345678'],
   national: ['01065129000', '02162345678', '075582345678', '13800138000', '013800138000', '1795113800138000'],
   prefixed: ['9120', '913800138000'],
@@ -90,6 +91,36 @@ spec('the dial plan of a provisioned phone', (it) => {
             all,
           );
         }
+    });
+
+    it(`of ${vendor} sends an emergency number, a mobile and a whole national number at once`, () => {
+      const mobiles = ['13800138000', '17012345678', '19912345678', '013800138000'];
+      const all = [
+        '110',
+        '119',
+        '120',
+        '122',
+        ...mobiles,
+        '01065129000',
+        '02162345678',
+        '075582345678',
+        '*99',
+      ];
+      for (const line of [1, 2] as const) {
+        const phone = provision(vendor, EXAMPLE_PROFILE, line);
+        assert.equal(
+          all.map((keys) => phone.sendAtOnce(keys)),
+          all,
+        );
+      }
+    });
+
+    it(`of ${vendor} waits after 120 at a site that has extension 1201`, () => {
+      const { routing, telephony } = parseExampleCalls(site);
+      const devices = { seats: [{ ...seat, extension: '1201' }], trunks: telephony.trunks };
+      const completeNumbers = planCompleteNumbers({ devices, routing });
+      const phone = provision(vendor, { ...EXAMPLE_PROFILE, completeNumbers });
+      assert.equal([phone.dial('1201'), phone.dial('120'), phone.sendAtOnce('119')], ['1201', '120', '119']);
     });
 
     it(`of ${vendor} follows the site's own codes, also if one begins another or starts with #`, () => {
@@ -137,6 +168,27 @@ spec('provisioning files', (it) => {
       'Grandstream Model HW GXP2140',
     );
     assert.match(gxp2140!.content, /<P1367>10<[^]*<P1369>10<[^]*<P1371>0</);
+  });
+
+  it("give the DR site's line keys of its own, except on Poly, whose macros cannot choose a line", () => {
+    const keys = { 灾备急救: '*99', 灾备签入: '*11', 灾备示闲: '*13' };
+    assert.equal(
+      VENDORS.map((vendor) => provision(vendor, EXAMPLE_PROFILE, 2).keys),
+      [keys, keys, keys, {}],
+    );
+  });
+
+  it("replace every rule of an earlier file when the site's list gets shorter", () => {
+    const rules = { yealink: /dialnow\.rule\.\d+ =/g, fanvil: /<dialplan index="\d+">/g };
+    for (const vendor of ['yealink', 'fanvil'] as const) {
+      const [long, short] = [EXAMPLE_PROFILE.completeNumbers, []].map((completeNumbers) =>
+        render(vendor, FILES[vendor][0], 'srtp', { ...EXAMPLE_PROFILE, completeNumbers })!.content.match(
+          rules[vendor],
+        ),
+      );
+      assert.ok(long!.length <= 20);
+      assert.equal(short, long);
+    }
   });
 
   it('retry a failed registration after 5 s, or as soon as the vendor allows', () => {

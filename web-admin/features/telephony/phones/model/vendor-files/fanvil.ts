@@ -1,6 +1,6 @@
 /** For the V series and the X-U series, which read `sysConf`. Older models read only `VOIP_CONFIG_FILE`. Pure. */
 import { EMERGENCY_RING_TEXT } from '#cluster/base/emergency-ring.js';
-import { DIGIT_TIMEOUT_SECONDS, planDialling } from './dial-plan.js';
+import { DIGIT_TIMEOUT_SECONDS, numberRules, planDialling } from './dial-plan.js';
 import {
   elements,
   EXPIRES_SECONDS,
@@ -19,10 +19,23 @@ function section(name: string, content: string, index?: number): string {
   return `<${name}${index === undefined ? '' : ` index="${String(index)}"`}>\n${content}</${name}>\n`;
 }
 
+function renderRule([number, rule]: readonly [number, string | undefined]): string {
+  const settings = elements([
+    // No source says what an empty rule matches, so an unused one holds a number that nobody dials.
+    ['Number', rule ?? String(number).padStart(20, '0')],
+    // Send an outgoing call as soon as it matches, on any line.
+    ['ApplyToCall', 0],
+    ['MatchToSend', 1],
+    ['Line', -1],
+  ]);
+  return section('dialplan', settings, number);
+}
+
 function renderCall(phone: Phone): string {
-  // The phone bars nothing by default, and sends a number at # or after the timeout.
+  const dialPlan = planDialling(phone);
+  // The phone bars nothing by default, and sends any other number at # or after the timeout.
   const dialling = elements([
-    ['DialbyPound', Number(planDialling(phone.featureCodes).isHashSend)],
+    ['DialbyPound', Number(dialPlan.isHashSend)],
     ['DialFixedLength', 0],
     ['DialbyTimeout', 1],
     ['DialTimeoutvalue', DIGIT_TIMEOUT_SECONDS],
@@ -36,6 +49,7 @@ function renderCall(phone: Phone): string {
   return [
     section('port', elements([['CallWaiting', 1]]), 1),
     section('basic', dialling),
+    ...numberRules(dialPlan).map(renderRule),
     section('alertInfo', ring, 1),
   ].join('');
 }
@@ -52,11 +66,11 @@ function renderLocale({ language, utcOffsetMinutes }: Phone): string {
 }
 
 function renderKeys(phone: Phone): string {
-  const keys = keysOf(phone).map(({ number, label, code }) => {
-    // A memory key that speed-dials on line 1.
+  const keys = keysOf(phone).map(({ number, label, code, line }) => {
+    // A memory key that speed-dials.
     const key = elements([
       ['Type', 1],
-      ['Value', `${code}@1/f`],
+      ['Value', `${code}@${String(line)}/f`],
       ['Title', label],
     ]);
     return section('Fkey', key, number);

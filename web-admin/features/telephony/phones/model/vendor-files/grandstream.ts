@@ -18,29 +18,31 @@ import {
 const FIXED_KEYS = { GXP2130: 3, GXP2135: 8, GXP2140: 4, GXP2160: 6, GXP2170: 12 } as const;
 
 /** The phone refuses a string that matches no rule, and its default has none for `*8*8005` or a login. */
-function renderDialPlan({ completeCodes, codeForms, isHashSend }: DialPlan): string {
+function renderDialPlan({ complete, codeForms, isHashSend }: DialPlan): string {
   const withHash = isHashSend ? [] : codeForms.map((form) => `${form}#`);
-  const rules = [...completeCodes, 'N', '\\+N', ...codeForms, ...withHash];
+  const rules = [...complete, 'N', '\\+N', ...codeForms, ...withHash];
   return `{ ${rules.join(' | ').replaceAll('N', 'x+')} }`;
 }
 
 function keySettings(phone: Phone, userAgent: string): Settings {
   const [, fixedKeys = 0] = Object.entries(FIXED_KEYS).find(([model]) => userAgent.includes(model)) ?? [];
-  return keysOf(phone).flatMap(({ number, label, code }): Settings => {
-    const at = (first: number): string => `P${String(first + 2 * (number - 1))}`;
+  return keysOf(phone).flatMap(({ number, label, code, line }): Settings => {
+    // The P-values of keys 1 to 6 lie in two other ranges than those of the later keys.
+    const at = (ofKey1: number, ofKey7: number): string =>
+      `P${String(number < 7 ? ofKey1 + 2 * (number - 1) : ofKey7 + 4 * (number - 7))}`;
     return [
-      // Speed dial, on account 1.
-      [at(1363), number <= fixedKeys ? 10 : 0],
-      [at(1364), 0],
-      [at(1465), label],
-      [at(1466), code],
+      // Speed dial. Accounts are numbered from 0.
+      [at(1363, 23_800), number <= fixedKeys ? 10 : 0],
+      [at(1364, 23_801), line - 1],
+      [at(1465, 23_802), label],
+      [at(1466, 23_803), code],
     ];
   });
 }
 
 export function renderGrandstream(phone: Phone, { url, userAgent }: FileRequest): string {
   const { mac, extension, user, password, port, isEncrypted } = phone;
-  const dialPlan = planDialling(phone.featureCodes);
+  const dialPlan = planDialling(phone);
   const account = ({ number, label, servers }: Line): Settings => {
     const [first = '', second = ''] = servers.map((server) => `${server}:${String(port)}`);
     const values = {

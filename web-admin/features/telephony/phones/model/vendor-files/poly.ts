@@ -17,9 +17,9 @@ import {
 const RETRY_SECONDS = 10;
 
 /** The default digit map is North American, and sends a string as soon as it matches or can no longer match. */
-function dialSettings({ completeCodes, codeForms }: DialPlan): Settings {
+function dialSettings({ complete, codeForms }: DialPlan): Settings {
   const open = ['N', '+N', ...codeForms].map((form) => form.replaceAll('N', 'xx.'));
-  const rules = [...completeCodes, ...open.flatMap((rule) => [`${rule}T`, `${rule}#`])];
+  const rules = [...complete, ...open.flatMap((rule) => [`${rule}T`, `${rule}#`])];
   return prefixed('dialplan.', [
     ['digitmap', rules.join('|')],
     ['digitmap.timeOut', rules.map(() => DIGIT_TIMEOUT_SECONDS).join('|')],
@@ -30,7 +30,9 @@ function dialSettings({ completeCodes, codeForms }: DialPlan): Settings {
 }
 
 function keySettings(phone: Phone): Settings {
-  const keys = keysOf(phone).flatMap(({ label, code, isForCalls }, index) =>
+  // A macro cannot name the line on which it dials, so there are no keys for the DR site.
+  const onFirstLine = keysOf(phone).filter(({ line }) => line === 1);
+  const keys = onFirstLine.flatMap(({ label, code, isForCalls }, index) =>
     prefixed(`softkey.${String(index + 1)}.`, [
       ['enable', 1],
       ['label', label],
@@ -87,7 +89,7 @@ export function renderPoly(phone: Phone, { url }: FileRequest): string {
     ['tcpIpApp.sntp.daylightSavings.enable', 0],
     ['call.callWaiting.enable', 1],
     ['msg.mwi.1.subscribe', extension],
-    ...dialSettings(planDialling(phone.featureCodes)),
+    ...dialSettings(planDialling(phone)),
     // A language other than English needs a dictionary from Poly's firmware, which Wardline does not serve.
     ...keySettings({ ...phone, language: 'en' }),
     ...linesOf(phone).flatMap(registration),

@@ -26,6 +26,8 @@ export interface CodeKey {
   readonly number: number;
   readonly label: string;
   readonly code: string;
+  /** The number of the line on which the key dials. */
+  readonly line: number;
   readonly isForCalls: boolean;
 }
 
@@ -40,20 +42,29 @@ const KEY_LABELS = {
   login: { zh: '签入', en: 'Log in' },
   ready: { zh: '示闲', en: 'Ready' },
 } as const;
+const DR_LABEL = { zh: '灾备', en: 'DR ' } as const;
 
 export function linesOf({ extension, servers, drServers }: Phone): readonly Line[] {
   const dr = drServers.length === 0 ? [] : [{ number: 2, label: `DR ${extension}`, servers: drServers }];
   return [{ number: 1, label: extension, servers }, ...dr];
 }
 
-/** The emergency key comes first, because a small model has no room for all three. */
-export function keysOf({ featureCodes, language }: Phone): readonly CodeKey[] {
-  return (['emergency', 'login', 'ready'] as const).map((kind, index) => ({
-    number: index + 3,
-    label: KEY_LABELS[kind][language],
-    code: featureCodes[kind],
-    isForCalls: kind === 'emergency',
-  }));
+/**
+ * A key dials on one line, so the DR site's line has three keys of its own. The emergency key comes first, because a small
+ * model has no room for all of them.
+ */
+export function keysOf(phone: Phone): readonly CodeKey[] {
+  const { featureCodes, language } = phone;
+  return linesOf(phone)
+    .flatMap(({ number: line }) =>
+      (['emergency', 'login', 'ready'] as const).map((kind) => ({
+        label: `${line === 1 ? '' : DR_LABEL[language]}${KEY_LABELS[kind][language]}`,
+        code: featureCodes[kind],
+        line,
+        isForCalls: kind === 'emergency',
+      })),
+    )
+    .map((key, index) => ({ ...key, number: index + 3 }));
 }
 
 export function prefixed(prefix: string, settings: Settings): Settings {

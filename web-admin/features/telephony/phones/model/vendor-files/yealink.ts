@@ -1,6 +1,6 @@
 /** For T2, T4 and T5 phones (Auto Provisioning Guide, "Server Redundancy"). Pure. */
 import { EMERGENCY_RING_TEXT } from '#cluster/base/emergency-ring.js';
-import { CODES_WITHOUT_ARGUMENTS, DIGIT_TIMEOUT_SECONDS, planDialling } from './dial-plan.js';
+import { DIGIT_TIMEOUT_SECONDS, numberRules, planDialling } from './dial-plan.js';
 import {
   EXPIRES_SECONDS,
   formatOffset,
@@ -56,7 +56,7 @@ export function renderYealink(phone: Phone, { url }: FileRequest): string {
       ['cid_source', 4],
       ['cp_source', 0],
     ]);
-  const { completeCodes, isHashSend } = planDialling(phone.featureCodes);
+  const dialPlan = planDialling(phone);
   const settings: Settings = [
     ...prefixed('static.', [
       ['auto_provision.server.url', `https://${url}`],
@@ -73,18 +73,17 @@ export function renderYealink(phone: Phone, { url }: FileRequest): string {
     ['local_time.summer_time', 0],
     ['call_waiting.enable', 1],
     // The phone bars nothing by default. %EMPTY% removes the rule of an earlier file.
-    ...CODES_WITHOUT_ARGUMENTS.map(
-      (_, index) =>
-        [`dialplan.dialnow.rule.${String(index + 1)}`, completeCodes[index] ?? '%EMPTY%'] as const,
+    ...numberRules(dialPlan).map(
+      ([number, rule = '%EMPTY%']) => [`dialplan.dialnow.rule.${String(number)}`, rule] as const,
     ),
     ['phone_setting.inter_digit_time', DIGIT_TIMEOUT_SECONDS],
-    ['features.key_as_send', Number(isHashSend)],
+    ['features.key_as_send', Number(dialPlan.isHashSend)],
     // By default, a speed-dial key that is pressed during a call transfers the caller instead of placing a new call.
     ['transfer.dsskey_deal_type', 0],
-    ...keysOf(phone).flatMap(({ number, label, code }) =>
+    ...keysOf(phone).flatMap(({ number, label, code, line }) =>
       prefixed(`linekey.${String(number)}.`, [
         ['type', SPEED_DIAL],
-        ['line', 1],
+        ['line', line],
         ['value', code],
         ['label', label],
       ]),
