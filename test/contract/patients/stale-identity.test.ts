@@ -45,6 +45,39 @@ spec("a caller's number in the patient index", { deadlineMs: 60_000 }, (it, befo
     assert.is((await scene.a.call('reportStatus', { callId: 'later' })).outcome, 'notVerified');
   });
 
+  it('proves nothing while a change of the patient awaits review, until the HIS states it again', async (t) => {
+    const scene = await HisScene.open(t, store, true);
+    const verify = async (callId: string, digits?: string) => (await scene.verify(callId, digits)).outcome;
+    const [sink] = scene.his.sinks;
+    const hold = (type: string, id: string) =>
+      sink!.refuse({
+        type,
+        text: `PID|||${id}||王申||19800517||||||13900139000`,
+        problem: 'PID-5',
+        review: { messageId: type + id, reason: 'name' },
+      });
+    await scene.feed(Date.now() - 60_000, { kind: 'patient', patient: PATIENT });
+    await hold('ORU^R01', PATIENT.id);
+    await hold('ADT^A08', OTHER.id);
+    assert.is(await verify('unrelated'), 'matched');
+    await hold('ADT^A08', PATIENT.id);
+    scene.his.patients = [];
+    assert.equal([await verify('held'), await verify('guess', '19700101')], ['unavailable', 'mismatch']);
+    skipDays(scene, 0.1);
+    await scene.feed(Math.floor(scene.a.clock.wallMs()), { kind: 'patient', patient: PATIENT });
+    assert.is(await verify('restated'), 'matched');
+  });
+
+  it('counts for a day at a site that neither asks the HIS nor has its feed', async (t) => {
+    const scene = await HisScene.open(t, store);
+    await scene.verify('first');
+    scene.his.createAdapter = () => ({ test: () => Promise.resolve('files only') });
+    await scene.a.panel('putInterface', { config: { ...INTERFACE, name: 'Files' }, by: 'test' });
+    assert.is((await scene.verify('recent')).outcome, 'matched');
+    skipDays(scene, 1.1);
+    assert.is((await scene.verify('old')).outcome, 'unavailable');
+  });
+
   it('stays current while a feed delivers, and is asked for again once the feed has been silent for a day', async (t) => {
     const scene = await HisScene.open(t, store, true);
     const verify = async (callId: string) => (await scene.verify(callId)).outcome;

@@ -55,9 +55,9 @@ export class PatientAccess implements Feature {
     if (!keys.isReady) return undefined;
     await queue.catchUp();
     const deadline = asksHis ? new Deadline(this.#context.clock, QUERY_MS) : undefined;
-    const { patients, isStale } = await directory.findOwners(number, deadline);
+    const { patients, doubted, isStale } = await directory.findOwners(number, deadline);
     if (patients.length > 0) return true;
-    return isStale ? undefined : false;
+    return isStale || doubted.length > 0 ? undefined : false;
   }
 
   /**

@@ -143,7 +143,8 @@ export class HisFeature implements Feature {
         (await directory.listHolders(idNumber)).map(({ patient }) => patient.id),
       hasCampuses: () => campuses.list.length > 0,
     });
-    const directory = new PatientDirectory(context, { keys, writer, ingest, queue, reviews, links });
+    const heldNumbers = new HeldReports(reviews.table, () => reviews.table.listPossibleNumbers());
+    const directory = new PatientDirectory(context, { keys, writer, ingest, queue, reviews, heldNumbers, links });
     const identity = new IdentityChecks(context, { keys, directory, queue, patientMessages });
     const campuses = new Campuses(context);
     const table = new OutboxStore(context);

@@ -357,11 +357,14 @@ export class IdentityChecks {
     // A waiting message may take the number away from the patient.
     await queue.catchUp();
     const find = async (until?: Deadline): Promise<Matches> => {
-      const { patients: owners, isStale } = await directory.findOwners(claim.number, until);
+      const { patients: owners, doubted, isStale } = await directory.findOwners(claim.number, until);
+      const matches = (one: IndexedPatient): boolean => matchesProof(one.patient, claim.proof, claim.digits);
+      // Wrong details get the usual answer, which does not show that the number was a patient's.
+      const isDoubted = doubted.some(matches);
       return {
-        patients: owners.filter((one) => matchesProof(one.patient, claim.proof, claim.digits)),
+        patients: isDoubted ? [] : owners.filter(matches),
         isRegistered: owners.length > 0,
-        isStale,
+        isStale: isStale || isDoubted,
       };
     };
     if (!directory.hasFeed) return find(deadline);

@@ -27,6 +27,7 @@ import { present } from '../connectors/records.js';
 import type { InterfaceLink } from '../connectors/interfaces/interface-link.js';
 import type { InterfaceLinks } from '../connectors/interfaces/interface-links.js';
 import type { MessageQueue } from './queue/message-queue.js';
+import type { HeldReports } from './review/held-reports.js';
 import type { ReviewList } from './review/review-list.js';
 import { isAssumed } from './assumed-items.js';
 import type { IndexIngest } from './index-ingest.js';
@@ -38,6 +39,11 @@ import { compareOwnList, isPending, unconfirmed } from './stored-status.js';
 export interface FoundPatients {
   readonly patients: readonly IndexedPatient[];
   readonly isStale: boolean;
+}
+
+export interface FoundOwners extends FoundPatients {
+  /** The patients who had the number, and for whom it is too old or may have been replaced. It proves nothing for them. */
+  readonly doubted: readonly IndexedPatient[];
 }
 
 export interface FoundItems<Kind extends ItemKind> extends Freshness {
@@ -125,6 +131,8 @@ interface Parts {
   readonly ingest: IndexIngest;
   readonly queue: MessageQueue;
   readonly reviews: ReviewList;
+  /** Searches the held messages that may change a patient's numbers. */
+  readonly heldNumbers: HeldReports;
   readonly links: InterfaceLinks;
 }
 
@@ -225,16 +233,26 @@ export class PatientDirectory {
 
   /**
    * Returns the patients whose identity a number can prove. The HIS must confirm the number now, or have done so within a
-   * day, by stating it or by delivering its changes. A site that has no interface for patients relies on its files.
+   * day, by stating it or by delivering its changes. A file is such a statement. No later message about the patient may be
+   * waiting in the review list, because it could replace the number.
    */
-  async findOwners(number: string, deadline?: Deadline): Promise<FoundPatients> {
+  async findOwners(number: string, deadline?: Deadline): Promise<FoundOwners> {
     const { patients, isStale } = await this.findByNumber(number, deadline, this.latest);
-    const owners = patients.filter((one) => !this.isUnconfirmed(number, one));
+    const known = patients.filter((one) => !this.isUnconfirmed(number, one));
     const sinceWallMs = nowOf(this.#context.clock) - NUMBER_VALID_MS;
-    if (this.hasFeed ? await this.#hasFeedDelivered(sinceWallMs) : !isStale)
-      return { patients: owners, isStale };
     const canAsk = this.#parts.links.findFor('patients')?.adapter.findPatients !== undefined;
-    return { patients: owners.filter((one) => one.phonesWallMs > sinceWallMs), isStale: isStale || !canAsk };
+    const isPolled = this.#feedsOf('pollPatients').length > 0;
+    const isCurrent = this.hasFeed ? await this.#hasFeedDelivered(sinceWallMs) : (canAsk || isPolled) && !isStale;
+    const isHeld = await this.#parts.heldNumbers.findMatcher();
+    const isOld = ({ phonesWallMs }: IndexedPatient): boolean => !isCurrent && phonesWallMs <= sinceWallMs;
+    const isInReview = ({ patient, phonesWallMs }: IndexedPatient): boolean =>
+      isHeld?.(patient.id, phonesWallMs) !== false;
+    return {
+      patients: known.filter((one) => !isOld(one) && !isInReview(one)),
+      // A HIS that can be asked either renews an old number, or denies it, or fails.
+      doubted: known.filter((one) => isInReview(one) || (isOld(one) && !canAsk)),
+      isStale: isStale || (this.hasFeed && !isCurrent && !canAsk),
+    };
   }
 
   /**

@@ -1,5 +1,5 @@
 /**
- * Finds out whether a message in the review list may withdraw or correct a report. Such a message often cannot be parsed, or its
+ * Finds out whether a message in the review list may withdraw a report or replace a phone number. Such a message often cannot be parsed, or its
  * patient is in doubt, so it is searched as text.
  */
 import type { HeldMessage, ReviewStore } from './review-store.js';
@@ -20,7 +20,7 @@ export class HeldReports {
   readonly #reviews: ReviewStore;
   readonly #listOpen: () => Promise<readonly string[]>;
   /** Keyed by the entry's ID. */
-  readonly #words = new Map<string, string>();
+  readonly #words = new Map<string, { readonly words: string; readonly wallMs: number }>();
 
   /** @param listOpen Returns the IDs of the entries to search. */
   constructor(reviews: ReviewStore, listOpen = () => reviews.listPossibleReports()) {
@@ -28,20 +28,23 @@ export class HeldReports {
     this.#listOpen = listOpen;
   }
 
-  /** Returns a function that says whether an ID occurs in a held message, or undefined if some have not been read yet. */
-  async findMatcher(): Promise<((id: string) => boolean) | undefined> {
+  /**
+   * Returns a function that says whether an ID occurs in a held message, or undefined if some have not been read yet.
+   * Given a time, the function ignores the messages that were held before it.
+   */
+  async findMatcher(): Promise<((id: string, sinceWallMs?: number) => boolean) | undefined> {
     const open = new Set(await this.#listOpen());
     for (const id of this.#words.keys()) if (!open.has(id)) this.#words.delete(id);
     const unread = [...open].filter((id) => !this.#words.has(id));
     for (const id of unread.slice(0, READS_MAX)) {
       const held = await this.#reviews.find(id);
-      if (held !== undefined) this.#words.set(id, listWords(held));
+      if (held !== undefined) this.#words.set(id, { words: listWords(held), wallMs: held.wallMs });
     }
     if ([...open].some((id) => !this.#words.has(id))) return undefined;
     const messages = [...this.#words.values()];
-    return (id) => {
+    return (id, sinceWallMs = 0) => {
       const wanted = wordsOf(id).map((word) => ` ${word} `);
-      return messages.some((words) => wanted.every((word) => words.includes(word)));
+      return messages.some(({ words, wallMs }) => wallMs >= sinceWallMs && wanted.every((word) => words.includes(word)));
     };
   }
 }

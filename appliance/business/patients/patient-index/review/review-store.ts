@@ -145,6 +145,15 @@ export class ReviewStore {
     return rows.map(({ id }) => id);
   }
 
+  /** Returns the IDs of the open entries, except those whose type states no numbers of a patient. */
+  async listPossibleNumbers(): Promise<readonly string[]> {
+    const rows = await this.#context.store.read([
+      `SELECT id ${OPEN} AND reason NOT IN ('unsupported', 'fileChange') AND (reason <> 'invalid' OR substr(type, 1, 3) = 'ADT')
+        AND substr(type, 1, 3) NOT IN ('ORU', 'OUL', 'MDM', 'SIU', 'RDE') AND type NOT IN ('pollAppointments', 'pollEncounters', 'pollReports')`,
+    ]);
+    return rows.map(({ id }) => id);
+  }
+
   /** Returns undefined unless the entry is open. */
   async find(id: string): Promise<HeldMessage | undefined> {
     const [row] = await this.#context.store.read([`SELECT ${COLUMNS}, sealed ${OPEN} AND id = ?`, id]);

@@ -44,6 +44,7 @@ function fakeDirectory(patients: readonly Patient[]) {
         patients: this.indexed.filter(
           ({ patient }) => patient.phones?.includes(number) && !this.isUnconfirmed(),
         ),
+        doubted: [],
         isStale: this.isStale,
       });
     },

@@ -99,9 +99,11 @@ interface Copy {
   /** The query fails, the feed has been silent, or the poll is behind. */
   readonly isDown?: true;
   readonly hasLoadedNumbers?: true;
+  /** The review list names the patient, or has not been read yet. */
+  readonly review?: 'held' | 'unread';
 }
 
-async function findOwners({ ageMs, source, isDown, hasLoadedNumbers }: Copy) {
+async function findOwners({ ageMs, source, isDown, hasLoadedNumbers, review }: Copy) {
   const clock = new FakeClock({ wallMs: 1000 * DAY_MS });
   const config = {
     query: { kind: 'hl7' },
@@ -123,12 +125,13 @@ async function findOwners({ ageMs, source, isDown, hasLoadedNumbers }: Copy) {
       keys: { findPhoneKey: String, isRegistered: () => false },
       links: { all: [link], findFor: () => (source === 'query' ? link : undefined) },
       queue: { overdue: [] },
+      heldNumbers: { findMatcher: async () => (review === 'unread' ? undefined : () => review === 'held') },
     } as never,
   );
   const indexed = { mergedRefs: [], patient: {}, hasLoadedNumbers, phonesWallMs: clock.wallMs() - ageMs };
   Object.assign(directory.latest, { findByKey: async () => [indexed] });
-  const { patients, isStale } = await directory.findOwners(NUMBER);
-  return `${String(patients.length)} ${isStale ? 'stale' : 'current'}`;
+  const { patients, doubted, isStale } = await directory.findOwners(NUMBER);
+  return `${String(patients.length)} ${isStale ? 'stale' : doubted.length > 0 ? 'doubted' : 'current'}`;
 }
 
 cases('the owners of a number', findOwners, [
@@ -154,7 +157,10 @@ cases('the owners of a number', findOwners, [
     { source: 'poll', isDown: true, ageMs: DAY_MS },
     '0 stale',
   ],
-  ['include an old copy at a site that has only files', { source: 'file', ageMs: 180 * DAY_MS }, '1 current'],
+  ['include a recent copy at a site that has only files', { source: 'file', ageMs: DAY_MS - 1 }, '1 current'],
+  ['exclude a copy of a day at a site that has only files', { source: 'file', ageMs: DAY_MS }, '0 doubted'],
+  ['exclude a patient whose change awaits review', { source: 'feed', ageMs: 0, review: 'held' }, '0 doubted'],
+  ['exclude a patient until the review list is read', { source: 'feed', ageMs: 0, review: 'unread' }, '0 doubted'],
   ['exclude an unconfirmed number', { source: 'feed', ageMs: 0, hasLoadedNumbers: true }, '0 current'],
 ]);
 

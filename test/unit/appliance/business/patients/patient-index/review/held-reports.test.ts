@@ -5,6 +5,7 @@ type Held = Readonly<Record<string, object | undefined>>;
 
 const text = (written: string, source?: object) => ({
   content: { text: written },
+  wallMs: 1,
   ...(source && { source }),
 });
 const many = (length: number): Held =>
