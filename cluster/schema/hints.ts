@@ -452,6 +452,7 @@ export const configHints = defineHints('config', {
     en: "Enter the on-call doctor's extension or phone number, such as 8012 or 13800138000.",
     zh: '请填写值班医生的分机号或电话号码，例如 8012 或 13800138000。',
   },
+  mobileLength: { en: 'Enter all 11 digits of the mobile number.', zh: '手机号码应为 11 位，请核对。' },
   onCallNumber: {
     en: "Enter a phone's extension or an allowed external number, or leave it empty.",
     zh: '请填写话机的分机号或呼出路由允许的号码，或留空。',

@@ -1,6 +1,7 @@
 /** Validates a devices config proposed at run time against the unchanged configs. Pure, but slow to load. */
 import { isIPv4 } from 'node:net';
 import { requestHints } from '#cluster/base/request-hints.js';
+import { isMistypedMobile } from '#cluster/base/written-phones.js';
 import { fillHint } from '#cluster/base/text-table.js';
 import { withDevices } from '../derive/devices.js';
 import type { Site } from '../derive/site-nodes.js';
@@ -29,7 +30,14 @@ function findEntryProblems(
     ({ host, port, transport, user }) =>
       `${user === undefined ? '' : `${user}@`}${host.toLowerCase()}:${String(port)} ${transport}`,
   );
+  const numbers = [
+    ...seats.map(({ directNumber = '' }, at) => [`seats[${String(at)}].directNumber`, directNumber] as const),
+    ...trunks.map(({ callerId }, at) => [`trunks[${String(at)}].callerId`, callerId] as const),
+  ];
   return [
+    ...numbers
+      .filter(([, number]) => isMistypedMobile(number))
+      .map(([path, number]) => ({ path, problem: `${number} is not a whole mobile number`, fix: configHints.mobileLength.en })),
     ...findUnknownNodes(seats, site),
     ...checkLines({ trunks, phoneNetworks: phoneNetworks ?? [] }, site),
     ...findLeadingZeros({ trunks, phoneNetworks, unpinnedNetworks }, ''),

@@ -33,7 +33,7 @@ import { ConfigSet } from './config-set.js';
 import { DeviceConfig } from './device-config.js';
 import { FlowConfig } from './flow-config.js';
 import { StaffConfig } from './staff-config.js';
-import { VersionedRouting, type VersionedRoutingOptions } from './routing-config.js';
+import { checkEnteredRouting, VersionedRouting, type VersionedRoutingOptions } from './routing-config.js';
 import { VersionedConfig } from './versioned-config.js';
 
 export interface OpenConfigOptions {
@@ -326,6 +326,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
     const checked = openChecksummed('devices', JSON.parse(texts.devices)).config as Devices;
     const routing = openChecksummed('routing', JSON.parse(texts.routing)).config as Routing;
     this.#assertNotCutShort('devices', { devices: checked, routing });
+    checkEnteredRouting(routing, this.#rules);
     const weakenings = [
       this.devices.listWeakenings(checked),
       this.routing.listWeakenings(routing),

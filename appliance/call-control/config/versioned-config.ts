@@ -31,6 +31,11 @@ export interface VersionedConfigOptions<T extends object> extends Omit<
    * @throws CONFIG_INVALID if not.
    */
   readonly checkActivation?: (config: T) => void;
+  /**
+   * Checks what a user must not enter, but what a stored version may contain.
+   * @throws CONFIG_INVALID
+   */
+  readonly checkEntered?: (config: T, before: T) => void;
   /** For a config on which a patient's identity check depends. */
   readonly listWeakenings?: ListWeakenings<T>;
 }
@@ -78,8 +83,10 @@ export class VersionedConfig<T extends object> {
    * @throws CONFIG_INVALID, or any error from the store.
    */
   async propose(config: unknown, by: string): Promise<ConfigVersion> {
-    const { check, configVersions, kind } = this.#options;
-    return configVersions.add(kind, await check(config), by);
+    const { check, checkEntered, configVersions, kind } = this.#options;
+    const text = await check(config);
+    checkEntered?.(openChecksummed(kind, JSON.parse(text)).config as T, this.accepted.config);
+    return configVersions.add(kind, text, by);
   }
 
   /**

@@ -90,6 +90,22 @@ spec('in-memory document store', (it) => {
 });
 
 spec('routing configuration', (it) => {
+  it('refuses a new on-call mobile with ten digits, and keeps one that is already stored', async () => {
+    const onCall = (onCallNumber: string) => ({
+      ...given,
+      departments: given.departments.map((one) => ({ ...one, onCallNumber })),
+    });
+    const bench = new Bench();
+    const { versioned } = bench;
+    await versioned.open();
+    await versioned.poll();
+    await assertRejects(versioned.propose(onCall('1380013800'), 'li'), /not a whole mobile number/);
+    await versioned.propose(onCall('13800138000'), 'li');
+    const text = checkRoutingChange(onCall('1380013800'), telephony, site);
+    await versioned.activate((await bench.configVersions.add('routing', text, 'li')).version, 'li');
+    await versioned.propose(onCall('1380013800'), 'li');
+  });
+
   it('uses the initial setup and stores it as the first version', async () => {
     const bench = new Bench();
     assert.is(mainLineOf(await bench.versioned.open()), 'reception');

@@ -147,6 +147,7 @@ spec('an import of phones or trunks', { deadlineMs: 60_000 }, (it, before) => {
     const forbidden = await upload(csv.replace('10.77.0.30', '127.0.0.9'));
     assert.equal([placesOf(forbidden), panel.store.entries.at(-1)?.action], [['2:host'], 'outboundRefused']);
     assert.match(fixInChinese(forbidden.preview.problems[0]!) ?? '', /root/);
+    assert.equal(placesOf(await upload(csv.replace('+861065129114', '1380013800'))), ['2:callerId']);
     assert.match(await upload(csv).then(() => '', String), 'PANEL_APPROVAL_REQUIRED');
     await approvePending(panel);
     assert.equal(placesOf(await upload(csv)), []);
