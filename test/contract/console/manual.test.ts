@@ -96,6 +96,7 @@ spec('the manual', { deadlineMs: 60_000 }, (it) => {
       ['zh', '如何转接', 'workspace'],
       ['zh', '录音导出', 'recordings'],
       ['zh', 'ＵＰＳ', 'hardware'],
+      ['zh', 'U\u200bP\u200bS', 'hardware'],
       ['zh', 'hl7字符集', 'hl7'],
       ['zh', 'AUDIT_ROLLED_BACK', 'errors'],
       ['en', 'How do I transfer a call?', 'workspace'],

@@ -1,4 +1,5 @@
 /** Searches the manual, for its own search box and for Ctrl-K. It compares characters, so Chinese needs no dictionary. Pure. */
+import { lowerText } from '#cluster/base/plain-text.js';
 
 /** An entry of search-<language>.json, which eleventy.config.mjs writes. */
 export interface ManualSection {
@@ -18,10 +19,6 @@ const WORDS = /\p{Script=Han}+|[^\s\p{Script=Han}]+/gu;
 /** The share of the typed characters that a section must contain. A question also has words that its answer lacks. */
 const COVERAGE_MIN = 0.5;
 const EXCERPT = { before: 20, length: 120 };
-
-function normalise(text: string): string {
-  return text.normalize('NFKC').toLowerCase();
-}
 
 /** Chinese has no spaces, so a phrase is also sought as its overlapping pairs of characters. */
 function pairsOf(word: string): readonly string[] {
@@ -52,13 +49,13 @@ function excerptOf(text: string, words: readonly string[]): string {
 
 export function createManualSearch(sections: readonly ManualSection[]): ManualSearch {
   const entries = sections.map((section) => {
-    const guide = normalise(section.guide);
-    const heading = normalise(section.heading);
-    const text = `${guide} ${heading} ${normalise(section.text)}`;
+    const guide = lowerText(section.guide);
+    const heading = lowerText(section.heading);
+    const text = `${guide} ${heading} ${lowerText(section.text)}`;
     return { section, normalised: { ...section, guide, heading, text } };
   });
   return (typed, countMax) => {
-    const words: readonly string[] = normalise(typed).replace(QUESTION_WORDS, ' ').match(WORDS) ?? [];
+    const words: readonly string[] = lowerText(typed).replace(QUESTION_WORDS, ' ').match(WORDS) ?? [];
     const average = (valueOf: (word: string) => number): number =>
       words.reduce((total, word) => total + (valueOf(word) * word.length) / words.join('').length, 0);
     return entries

@@ -1,6 +1,7 @@
 /** The alerts that a panel knows: the recent ones in memory, and all of them in the store. */
 import type { Log } from '#cluster/base/log.js';
 import { sha256Of } from '#cluster/base/sha256.js';
+import { foldText } from '#cluster/base/written-text.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { Store } from '#cluster/store/store.js';
 import type { Alert, AlertQuery } from './schemas.js';
@@ -93,10 +94,12 @@ export class AlertHistory {
   async search(query: AlertQuery): Promise<readonly Alert[]> {
     const { store, searchTextOf } = this.#options;
     const { severity = '', from = 0, to = Number.MAX_SAFE_INTEGER, limit = 200 } = query;
-    const text = (query.text ?? '').toLowerCase();
+    const text = foldText(query.text ?? '');
+    // The text of the alerts that release 1.4 has stored is only in lower case.
+    const unfolded = (query.text ?? '').toLowerCase();
     const sql = `SELECT body FROM alerts WHERE raised_wall_ms BETWEEN ? AND ? AND ? IN ('', severity)
-      AND instr(search_text, ?) > 0 ORDER BY raised_wall_ms DESC, alert_id LIMIT ?`;
-    const rows = await store.readReplica([sql, from, to, severity, text, limit]);
+      AND (instr(search_text, ?) OR instr(search_text, ?)) ORDER BY raised_wall_ms DESC, alert_id LIMIT ?`;
+    const rows = await store.readReplica([sql, from, to, severity, text, unfolded, limit]);
     const older = rows
       .map(({ body }) => JSON.parse(body) as Alert)
       .filter(({ alertId }) => !this.#recent.has(alertId));

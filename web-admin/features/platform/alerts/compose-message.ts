@@ -1,5 +1,6 @@
 /** Words alert messages in a channel's language. */
 import { localeTimeText } from '#cluster/base/calendar.js';
+import { foldText } from '#cluster/base/written-text.js';
 import type { Directory } from '#appliance/business/base/directory.js';
 import type { Translations } from '#web-admin/ui/messages.js';
 import type { Alert, ChannelInput, Delivery } from './schemas.js';
@@ -35,11 +36,11 @@ function wordsOf(alert: Alert, language: Language, { directory, messages }: Word
   return describeAlarm(alert, messages[language], nameOf, directory);
 }
 
-/** Returns the lower-case text in which the history is searched. It covers both languages. */
+/** Returns the folded text in which the history is searched. It covers both languages. */
 export function searchTextOf(alert: Alert, wording: Wording): string {
   const { code, acknowledgement } = alert;
   const titles = (['zh', 'en'] as const).map((language) => wordsOf(alert, language, wording).title);
-  return [code, ...titles, acknowledgement?.by, acknowledgement?.note].join('\n').toLowerCase();
+  return foldText([code, ...titles, acknowledgement?.by, acknowledgement?.note].join('\n'));
 }
 
 export function composeMessage(
