@@ -78,6 +78,7 @@ const ImportPreview = frozen(
         reason: Type.Optional(Type.String({ description: 'Why an `unchanged` row is left out.' })),
       }),
     ),
+    warning: Type.Optional(Type.String({ description: 'What to check before accepting. It does not block the import.' })),
     problems: Type.Array(Type.Object({ line: integer, field: string, value: string, fix: string, hint })),
     counts: Type.Object({ add: integer, change: integer, unchanged: integer, problems: integer }),
     digest: Type.String({ description: 'Send it as `accept`, with the same file and mapping, to import.' }),
@@ -109,6 +110,8 @@ interface Importer<S extends TObject, Result> extends ListFormat<S> {
     rows: readonly ImportRow<Static<S>>[],
     report: ReportProblem,
   ) => readonly Planned[] | Promise<readonly Planned[]>;
+  /** Returns what the user should check about the rows that would be added, if anything. */
+  readonly warn?: (added: readonly ImportRow<Static<S>>[]) => Readonly<Record<'en' | 'zh', string>> | undefined;
   /** Saves and audits the rows that are not `unchanged`. */
   readonly apply: (rows: readonly (ImportRow<Static<S>> & { readonly action: Action })[]) => Promise<Result>;
 }
@@ -235,6 +238,7 @@ export async function runImport<S extends TObject, Result>(
       ? NOT_CHANGED[call.body.language ?? 'en']
       : show(field, cell);
   const count = (wanted: Action): number => planned.filter(({ action }) => action === wanted).length;
+  const warning = importer.warn?.(planned.filter(({ action }) => action === 'add'));
   const preview: ImportPreview = {
     ...(await describeFields(call, importer)),
     sheets: tables.map(({ name }) => name),
@@ -253,6 +257,7 @@ export async function runImport<S extends TObject, Result>(
       ...reasons.get(line),
       cells: columns.map((field, at) => showPlanned(line, field, cells[at])),
     })),
+    ...(warning && { warning: warning[call.body.language ?? 'en'] }),
     problems: problems.slice(0, SHOWN.problems).map(({ line, field, fix }) => ({
       line,
       field,

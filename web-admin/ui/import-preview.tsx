@@ -130,6 +130,7 @@ export function Preview({ preview, isBusy, remap }: PreviewProps): ReactNode {
   );
   const leftOut = filled.flatMap(({ field, name }) => (field === '' ? name : []));
   const warnings = [
+    preview.warning ?? [],
     leftOut.length > 0 ? t('import.leftOut', { names: leftOut.join(' · ') }) : [],
     hiddenRows > 0 ? t('import.hiddenRows', { count: hiddenRows }) : [],
     totalLines.length > 0 ? t('import.totalLines', { lines: totalLines.join(', ') }) : [],

@@ -30,13 +30,15 @@ async function setUpWard({ admin }: Site, webhookUrl: string): Promise<void> {
   await admin.see(`${WARD}的工单`);
 
   await admin.open('tickets');
-  await admin.click('类型与字段');
+  await admin.see('尚未设置投诉管理科室');
+  await admin.click('设置投诉管理科室');
   await choose(admin, '投诉管理科室', '总机');
   await admin.click('添加字段', admin.page.locator('.ticket-type').last());
   await admin.fill({ 字段名称: '故障类别', '选项（不填则为文字）': '水电、空调、' });
   await admin.field('必填').check();
   await admin.inspect('ticket-types');
   await admin.submit();
+  await admin.page.getByText('尚未设置投诉管理科室').waitFor({ state: 'detached' });
 }
 
 async function hireHandler(site: Site, name: string, displayName: string): Promise<Desk> {

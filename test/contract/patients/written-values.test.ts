@@ -61,6 +61,14 @@ spec('values as people write them', (it, before) => {
       assert.equal(await site.listSubjects(), ['12床呼叫铃坏了', '12床呼叫铃坏了']);
     });
 
+  it('warns of the new rows that have no reference, and of no others', async (t) => {
+    const site = await start(t);
+    const warningOf = async (...rows: readonly string[]) =>
+      (await site.importTickets('编号,标题', ...rows)).preview.warning;
+    assert.match((await warningOf('1,灯坏了', ',漏水', ',门坏了')) ?? '', 'without an outside reference: 2.');
+    assert.is(await warningOf('1,灯坏了', '2,停电'), undefined);
+  });
+
   it('corrects the ticket of a known reference, and undoes no edit', async (t) => {
     const site = await start(t);
     await site.importTickets('转办单号,标题', '007,灯坏了');

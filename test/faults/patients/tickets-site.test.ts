@@ -169,7 +169,7 @@ spec('tickets and voicemail in the lab', { deadlineMs: 120_000 }, (it, before) =
     await lab.phones.command({ do: 'hangUp', call: id });
   });
 
-  it('keeps the ticket and its one escalation when a node dies, and escalates the next one', async () => {
+  it('keeps the ticket, its owner and its one escalation when a node dies, and escalates the next one', async () => {
     const escalations = async (path: string): Promise<number> =>
       (await panel.call<TicketView>('agent', path)).events.filter(({ kind }) => kind === 'escalated').length;
     await waitFor('the ticket is escalated', async () => (await escalations(urgent)) > 0, SLOW);
@@ -182,7 +182,9 @@ spec('tickets and voicemail in the lab', { deadlineMs: 120_000 }, (it, before) =
       deadlineMs: 90_000,
     });
     assert.equal([await escalations(urgent), await next()], [1, 1]);
-    const { sha256 } = (await panel.call<TicketView>('agent', urgent)).attachments[0]!;
+    const { owner, concerned, attachments } = await panel.call<TicketView>('agent', urgent);
+    assert.equal([owner, concerned], ['complaints', 'reception']);
+    const { sha256 } = attachments[0]!;
     assert.ok(PDF.equals(await panel.download('agent', `${urgent}/attachments/${sha256}`)));
   });
 });

@@ -176,6 +176,12 @@ export async function importTickets(
         return 'add';
       });
     },
+    warn(added) {
+      const count = added.filter(({ value }) => (value.reference ?? value.number ?? '') === '').length;
+      const { en, zh } = messages['tickets.noReference'];
+      const fill = (text: string): string => text.replace('{count}', String(count));
+      return count === 0 ? undefined : { en: fill(en), zh: fill(zh) };
+    },
     async apply(rows) {
       const planned = await read(rows);
       const added = planned.flatMap(({ ticket, known }) => (known ? [] : ticket));

@@ -232,6 +232,10 @@ export const messages = {
     en: 'Each row opens a ticket. Its deadlines count from when it was received. A row with a known reference opens no second ticket, and corrects the text of the first.',
     zh: '每行创建一条工单，时限从受理时间起算。编号已导入过的行不会重复创建，只更正原工单的标题和内容。',
   },
+  'tickets.noReference': {
+    en: 'Rows without an outside reference: {count}. Each opens a new ticket, even if it has been imported before. Remove the rows of earlier imports, or fill in “Outside reference” from the first import on.',
+    zh: '{count} 行没有转办单号。这些行即使以前导入过，也会再创建一条工单。请删除已导入过的行，或从首次导入起就填写“转办单号”。',
+  },
   'tickets.forms': { en: 'Types and fields', zh: '类型与字段' },
   'tickets.formsHelp': {
     en: 'What you remove is no longer offered. Existing tickets and totals keep it.',
@@ -242,6 +246,15 @@ export const messages = {
   'tickets.officeHelp': {
     en: 'It owns and closes every complaint. Without one, a duty manager or supervisor outside the department that has the complaint closes it.',
     zh: '所有投诉均由该科室回访并关闭。未设置时，由承办科室以外的值班主任或主管关闭。',
+  },
+  'tickets.chooseOffice': { en: 'Choose the complaints office', zh: '设置投诉管理科室' },
+  'tickets.officeMissing': {
+    en: 'No complaints office has been chosen, so agents cannot send on or close complaints. A duty manager chooses one under Tickets → Types and fields. The service centre can be the office.',
+    zh: '尚未设置投诉管理科室，坐席无法转派或关闭投诉。请值班主任在“工单 → 类型与字段”中设置，可由客服中心担任。',
+  },
+  'tickets.aboutOwner': {
+    en: 'This ticket is about {department}, whose members cannot close it. A duty manager whose account is not in that department must close it.',
+    zh: '该工单涉及{department}，该科室成员不能关闭，须由账号不属于该科室的值班主任关闭。',
   },
   'tickets.nameEn': { en: 'English name (optional)', zh: '英文名称（选填）' },
   'tickets.isComplaint': { en: 'Has complaint fields', zh: '登记来源、原因和涉及科室' },

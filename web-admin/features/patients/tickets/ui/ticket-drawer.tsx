@@ -27,6 +27,7 @@ import { StoredText } from '#web-admin/ui/stored-text.tsx';
 import { minuteText } from '#cluster/base/formats.ts';
 import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { CallButton } from './call-button.tsx';
+import { OwnerNotice } from './office-notices.tsx';
 import { PlayMessage } from './play-message.tsx';
 import { AssignTicket, StepDialog } from './step-dialogs.tsx';
 import { CloseTicket, EditTicket } from './ticket-forms.tsx';
@@ -284,6 +285,7 @@ export function TicketDrawer({
             {mayEdit ? (
               <Actions ticket={ticket} onReturned={access === 'manage' ? undefined : close} />
             ) : null}
+            {isTicketStaff(account) && <OwnerNotice ticket={ticket} />}
             {ticket.description === '' ? null : (
               <div className="ticket-text">
                 <StoredText text={ticket.description} />

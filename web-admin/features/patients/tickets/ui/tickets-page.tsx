@@ -27,6 +27,7 @@ import { minuteText } from '#cluster/base/formats.ts';
 import { ActionButton, usePageAction } from '#web-admin/ui/page-action.tsx';
 import { FormsDialog } from './forms-dialog.tsx';
 import { HandlerList } from './handler-list.tsx';
+import { OfficeNotice } from './office-notices.tsx';
 import { SearchCoverage } from './search-coverage.tsx';
 import { SlaDialog } from './sla-dialog.tsx';
 import { RoutedTicket } from './ticket-drawer.tsx';
@@ -305,6 +306,7 @@ function StaffTickets(): ReactNode {
           {mayOpen ? <ActionButton action="tickets.new" type="primary" onClick={show('new')} /> : null}
         </span>
       </PageHead>
+      <OfficeNotice choose={show('forms')} />
       <Filters filter={filter} view={view} onChange={setFilter} />
       {view === 'list' && <List key={JSON.stringify(filter)} filter={filter} onChange={setFilter} />}
       {view === 'board' && (

@@ -5,6 +5,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { QueryTodo, TODO_REFRESH_MS } from '#web-admin/ui/todo.tsx';
+import { OfficeTodo } from './office-notices.tsx';
 
 export const UNRESOLVED = { statuses: ['open', 'inProgress'] } satisfies TicketFilter;
 
@@ -39,6 +40,7 @@ export function TicketTodos(): ReactNode {
       {hasRole(account, ...SUPERVISOR_ROLES) && (
         <TicketTodo action="todo.overdueTickets" filter={{ isOverdue: true }} />
       )}
+      <OfficeTodo />
       <TicketTodo action="todo.ownTickets" filter={{ assignee: account.accountId }} />
     </>
   );
