@@ -82,6 +82,8 @@ export interface ApprovalAction<Parts> extends ApprovalRule {
   readonly isKnown?: (parts: Parts, subject: string) => boolean | Promise<boolean>;
   /** Returns what people call a known subject. It is stored unencrypted with the request. */
   readonly nameOf?: (parts: Parts, subject: string) => Promise<string | undefined>;
+  /** Returns the IDs of the accounts that have prepared a known subject, and therefore cannot approve it. */
+  readonly listAuthors?: (parts: Parts, subject: string) => Promise<readonly string[]>;
   /**
    * Executes the approved action. If it rejects, the request can be approved again. If absent, staff perform the action
    * by hand and the approval is their authorisation.
@@ -98,6 +100,7 @@ export interface ApprovalAction<Parts> extends ApprovalRule {
 export interface BoundAction extends ApprovalRule {
   readonly isKnown?: (subject: string) => boolean | Promise<boolean>;
   readonly nameOf?: (subject: string) => Promise<string | undefined>;
+  readonly listAuthors?: (subject: string) => Promise<readonly string[]>;
   readonly execute?: (subject: string, requesterId: string, approverId: string) => Promise<unknown>;
 }
 

@@ -10,13 +10,14 @@ function selectParts(all: RouteParts, { needs }: Feature): RouteParts {
 }
 
 function bindAction(
-  { isKnown, nameOf, execute, ...rule }: ApprovalAction<RouteParts>,
+  { isKnown, nameOf, listAuthors, execute, ...rule }: ApprovalAction<RouteParts>,
   parts: RouteParts,
 ): BoundAction {
   return {
     ...rule,
     ...(isKnown && { isKnown: isKnown.bind(undefined, parts) }),
     ...(nameOf && { nameOf: nameOf.bind(undefined, parts) }),
+    ...(listAuthors && { listAuthors: listAuthors.bind(undefined, parts) }),
     ...(execute && { execute: execute.bind(undefined, parts) }),
   };
 }

@@ -147,7 +147,7 @@ export const CAMPAIGNS_CONTRACT = {
    * Changes the name, the texts, the quiet hours, the retries and the agents' department. A broadcast cannot be changed.
    * @throws CAMPAIGN_INVALID, CAMPAIGN_WRONG_STATE, SMS_DISABLED
    */
-  editCampaign: method({ id, settings, changedWallMs }).returns<Done>(),
+  editCampaign: method({ id, settings, changedWallMs, editorId: optional(text(200)) }).returns<Done>(),
   /**
    * Safe to repeat. A pause or a stop also withdraws the messages and calls that are still queued.
    * @param approvedBy Needed to start a broadcast.

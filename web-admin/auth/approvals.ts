@@ -14,7 +14,9 @@ import type { ApprovalKind, ApprovalRule } from './model/approval-actions.js';
 const VALID_HOURS = 24;
 
 const ownRequest = (): Error =>
-  panelErrors.PANEL_APPROVAL_REFUSED({ problem: 'the requester cannot approve or refuse the request' });
+  panelErrors.PANEL_APPROVAL_REFUSED({
+    problem: 'the requester cannot approve or refuse the request, nor can an author of its subject',
+  });
 
 /**
  * Every decision that needs a second person, with its audit action.
@@ -129,6 +131,11 @@ export function refuseRoles(
     : panelErrors.PANEL_NOT_ALLOWED({ roles: roles.join(', ') });
 }
 
+/** Returns the accounts that cannot decide a request: its requester, and then the authors of its subject. */
+export function partiesOf({ requestedBy, details }: ApprovalRecord): readonly string[] {
+  return [requestedBy, ...(details['authorIds']?.split(',') ?? [])];
+}
+
 export function subjectOf(identity: Identity, { kind, details, summary }: ApprovalRecord): string {
   return details[identity.options.approvalRules.get(kind)?.about ?? 'subject'] ?? summary;
 }
@@ -154,6 +161,8 @@ interface ExactRequest {
   readonly kind: ApprovalKind;
   /** What the approver sees, and all that the approval is bound to. It is stored unencrypted. */
   readonly subject: string;
+  /** The accounts that have prepared the subject. Like the requester, they cannot approve it. */
+  readonly authorIds?: readonly string[] | undefined;
 }
 
 type NewRequest = ExactRequest & {
@@ -164,7 +173,8 @@ type NewRequest = ExactRequest & {
 
 export function planRequest(identity: Identity, requestedBy: string, request: NewRequest): ApprovalRecord {
   const { options } = identity;
-  const { kind, subject, reason, hours, name } = request;
+  const { kind, subject, reason, hours, name, authorIds = [] } = request;
+  const others = [...new Set(authorIds)].filter((id) => id !== requestedBy);
   const { about, summary } = getRule(identity, kind);
   const requestedWallMs = Math.floor(options.clock.wallMs());
   return {
@@ -173,7 +183,11 @@ export function planRequest(identity: Identity, requestedBy: string, request: Ne
     kind,
     summary: summary(subject),
     reason,
-    details: { [about ?? 'subject']: subject, ...(name !== undefined && { name }) },
+    details: {
+      [about ?? 'subject']: subject,
+      ...(name !== undefined && { name }),
+      ...(others.length > 0 && { authorIds: others.join() }),
+    },
     requestedBy,
     requestedWallMs,
     expiresWallMs: requestedWallMs + hours * HOUR_MS,
@@ -199,10 +213,10 @@ export function fileRequest(identity: Identity, requestedBy: string, request: Ne
 
 /** Returns true for an approval with which its requester can now repeat the request. */
 export function isUsable(identity: Identity, request: ApprovalRecord): boolean {
-  const { kind, state, details, expiresWallMs, decidedBy, requestedBy } = request;
+  const { kind, state, details, expiresWallMs, decidedBy } = request;
   if (identity.options.approvalRules.get(kind)?.isRepeated !== true || state !== 'approved') return false;
   if (details['usedOn'] !== undefined || identity.options.clock.wallMs() >= expiresWallMs) return false;
-  const people = { approverId: decidedBy ?? '', requesterIds: [requestedBy], request };
+  const people = { approverId: decidedBy ?? '', requesterIds: partiesOf(request), request };
   return findRefusal(identity, { decision: 'approval', ...people }) === undefined;
 }
 
@@ -215,7 +229,7 @@ export function isUsable(identity: Identity, request: ApprovalRecord): boolean {
 export async function withApproval<T>(
   identity: Identity,
   account: AccountRecord,
-  { kind, subject }: ExactRequest,
+  { kind, subject, authorIds = [] }: ExactRequest,
   work: (approverId?: string) => T | Promise<T>,
 ): Promise<T> {
   const { cache, clock, node } = identity.options;
@@ -227,16 +241,17 @@ export async function withApproval<T>(
     identity.audit(accountId, 'approvalWaived', '', 'done', { kind, subject });
     return work();
   }
-  const own = cache.approvals.filter(
-    (one) => one.kind === kind && one.requestedBy === accountId && subjectOf(identity, one) === subject,
-  );
+  const own = cache.approvals
+    .filter((one) => one.kind === kind && one.requestedBy === accountId && subjectOf(identity, one) === subject)
+    // An account that has edited the subject after the request was filed may be its approver.
+    .filter((one) => authorIds.every((id) => partiesOf(one).includes(id)));
   const approved = own.find((one) => isUsable(identity, one));
   if (approved === undefined) {
     const { approvalId, reason } =
       own.find(
         (one) =>
           approvalStateOf(one, clock.wallMs()) === 'pending' && isStillEntitled(identity, account, one),
-      ) ?? fileRequest(identity, accountId, { kind, subject, reason: '', hours: VALID_HOURS });
+      ) ?? fileRequest(identity, accountId, { kind, subject, authorIds, reason: '', hours: VALID_HOURS });
     identity.audit(accountId, 'approvalUsed', approvalId, 'refused', { kind, subject, why: 'notApproved' });
     throw panelErrors.PANEL_APPROVAL_REQUIRED({
       approvalId,

@@ -123,6 +123,12 @@ export const CAMPAIGNS_TABLES = defineTables({
     ...trackChanges('campaign_recipients'),
     ...trackChanges('campaigns'),
   ],
+  migrations: {
+    83: [
+      // A JSON array of the IDs of the accounts that have edited the draft.
+      "ALTER TABLE campaigns ADD COLUMN editors TEXT NOT NULL DEFAULT '[]'",
+    ],
+  },
   tables: {
     campaign_recipients: {
       content: { authority: 'encrypted' },

@@ -411,7 +411,7 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
   });
 
   it("takes the hospital's own rules through the same steps, and numbers them apart from signed packs", async (t) => {
-    const { manager, operator, security, record, actionOf, packs } = await open(t);
+    const { panel, manager, operator, security, record, actionOf, packs } = await open(t);
     const save = (user: User, ...rules: object[]) =>
       user<{ packId: string }>('POST', 'risk/rules', { rules });
     const take = async (packId: string, approver = manager) => {
@@ -442,9 +442,12 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
       [await take(versions[0]![1]), await take(versions[0]![1], operator)],
       ['RISK_SECOND_PERSON', 'RISK_SECOND_PERSON'],
     );
+    // A colleague's copy still contains the manager's unreviewed change.
     const { packId } = await save(operator, STRICT);
+    assert.is(await take(packId), 'RISK_SECOND_PERSON');
     await record(times(3, () => inboundCall(SCALPER, Date.now())));
-    assert.equal([await actionOf(SCALPER), await take(packId)], [undefined, undefined]);
+    const officer = await panel.user(['complianceOfficer']);
+    assert.equal([await actionOf(SCALPER), await take(packId, officer)], [undefined, undefined]);
     await record(inboundCall(SCALPER, Date.now()));
     assert.is(await actionOf(SCALPER), 'block');
     await operator('POST', `risk/packs/${versions[1]![1]}/trial`);

@@ -120,6 +120,17 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
     await assertRejects(site.signAsHospital(id), /"path":"condition"/);
   });
 
+  it("does not let the drafter approve a colleague's request", async () => {
+    const subject = await site.draft();
+    await waitFor('the draft is audited', async () => (await site.audit.search({ subject, limit: 1 }))[0]);
+    const colleague = await site.logIn('complianceOfficer');
+    const request = { kind: 'sharingAgreement', subject, reason: 'referrals', hours: 1 };
+    const { approvalId } = await colleague.call<{ approvalId: string }>('approvals', request);
+    const path = `approvals/${approvalId}/decision`;
+    await assertRejects(site.officer.call(path, { decision: 'approve' }), /PANEL_APPROVAL_REFUSED/);
+    await site.manager.call(path, { decision: 'approve' });
+  });
+
   it('needs both signatures and a second person, and ends with a revocation or a change in the store', async () => {
     const id = await site.draft();
     await site.consent(id, 1);

@@ -51,6 +51,14 @@ async function start(user: User, settings: object): Promise<string> {
   return typeof started === 'string' ? started : created.id;
 }
 
+/** Returns the state of the pending request afterwards, or the code of the error. */
+async function approveLatest(user: User): Promise<string> {
+  const requests = await user<{ approvalId: string; state: string }[]>('approvals');
+  const { approvalId } = requests.find(({ state }) => state === 'pending')!;
+  const decided = await user<{ state: string } | string>(`approvals/${approvalId}/decision`, { decision: 'approve' });
+  return typeof decided === 'string' ? decided : decided.state;
+}
+
 /** Takes the next patient of the one call list. */
 async function take(user: User): Promise<TaskView> {
   return (await user<{ task: TaskView }>('tasks/take', { source: 'callList' })).task;
@@ -323,6 +331,39 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     );
     assert.equal(await cardiology(`campaigns/${id}`, LINK_SMS), DONE);
     assert.equal(scene.nodes.readSms(PSYCHIATRIC.phones[0]), []);
+  });
+
+  it('lets neither the creator nor an editor of a draft approve it', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const requester = await scene.mapClinics();
+    const [creator, editor, late] = [
+      await scene.user('dutyManager'),
+      await scene.user('dutyManager'),
+      await scene.user('dutyManager'),
+    ];
+    const { id } = await creator<{ id: string }>('campaigns', STANDARD_SMS);
+    await editor(`campaigns/${id}`, LINK_SMS);
+    const press = () => requester(`campaigns/${id}/control`, { action: 'start' });
+    assert.is(await press(), 'PANEL_APPROVAL_REQUIRED');
+    assert.equal(
+      [await approveLatest(creator), await approveLatest(editor)],
+      ['PANEL_APPROVAL_REFUSED', 'PANEL_APPROVAL_REFUSED'],
+    );
+    // This edit leaves the text of the pending request as it is.
+    await late(`campaigns/${id}`, { ...LINK_SMS, offsetHours: 12 });
+    assert.equal([await approveLatest(late), await press()], ['approved', 'PANEL_APPROVAL_REQUIRED']);
+    await scene.approve(LINK_SMS.smsText);
+    assert.equal(await press(), DONE);
+  });
+
+  it('does not let the creator of a broadcast approve the request of a colleague', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const requester = await scene.mapClinics();
+    const creator = await scene.user('dutyManager');
+    const { id } = await creator<{ id: string }>('campaigns', { ...LINK_SMS, kind: 'broadcast', regions: ['11'] });
+    await store.execute([["UPDATE campaigns SET state = 'draft' WHERE id = ?", id]], 5000);
+    await requester('approvals', { kind: 'broadcast', subject: id, reason: '停电', hours: 1 });
+    assert.is(await approveLatest(creator), 'PANEL_APPROVAL_REFUSED');
   });
 
   it('starts only the text that was approved', async (t) => {

@@ -176,6 +176,18 @@ export class CampaignStore {
     return [sql, state, JSON.stringify(selection), nowOf(this.#context.clock), id, selection?.afterRef ?? ''];
   }
 
+  planAddEditor(id: string, accountId: string): Statement {
+    const sql = `UPDATE campaigns SET editors = json_insert(editors, '$[#]', ?2)
+      WHERE id = ?1 AND state IN ('preparing', 'draft') AND ?2 NOT IN (SELECT value FROM json_each(editors))`;
+    return [sql, id, accountId];
+  }
+
+  /** Returns the IDs of the accounts that have edited a campaign before its start. */
+  async listEditors(id: string): Promise<readonly string[]> {
+    const [row] = await this.#context.store.readLatest(['SELECT editors FROM campaigns WHERE id = ?', id]);
+    return JSON.parse(row?.editors ?? '[]') as string[];
+  }
+
   /** @throws PANEL_CONFLICT */
   async saveSettings(
     id: string,

@@ -298,7 +298,8 @@ export class CampaignsFeature implements Feature {
     return id;
   }
 
-  async #edit({ id, settings: edited, changedWallMs }: Params<'editCampaign'>): Promise<void> {
+  async #edit(request: Params<'editCampaign'>): Promise<void> {
+    const { id, settings: edited, changedWallMs, editorId } = request;
     const { campaigns } = this.#parts;
     const { settings: before, state } = await campaigns.get(id);
     if (before.kind === 'clinic') throw invalid('kind', campaignHints.cancellationNotice.en);
@@ -309,7 +310,9 @@ export class CampaignsFeature implements Feature {
     if (settings.kind === 'appointment' && this.#lacksCorrection(settings) && !this.#lacksCorrection(before))
       throw noCorrection();
     // What is queued has the old text, and expires by the old quiet hours.
-    await campaigns.saveSettings(id, settings, planWithdrawal('campaign_id = ?', id), changedWallMs ?? null);
+    const withdrawal = planWithdrawal('campaign_id = ?', id);
+    const editor = editorId === undefined ? [] : [campaigns.planAddEditor(id, editorId)];
+    await campaigns.saveSettings(id, settings, [...withdrawal, ...editor], changedWallMs ?? null);
   }
 
   async #control(request: Params<'controlCampaign'>): Promise<void> {

@@ -7,6 +7,7 @@ export {
   exportRecipients,
   getCampaign,
   identifyList,
+  listAuthors,
   listCampaigns,
   listRecipients,
   needsApprovalToStart,

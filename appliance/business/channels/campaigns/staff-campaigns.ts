@@ -23,6 +23,7 @@ import {
 } from '../../patients/access/model/clinic-scope.js';
 import { needsSecondPerson, type Reach } from '../../patients/access/model/reach.js';
 import type { ClinicMap } from '../../patients/access/schemas.js';
+import { CampaignStore } from './campaign-store.js';
 import { applyEdit, followsHis, outreachOf } from './model/settings.js';
 import { hasFreeText } from './model/wording.js';
 import { readCampaign, readCampaigns } from './read-campaigns.js';
@@ -63,7 +64,17 @@ export async function getCampaign(
 export type WithApproval = (
   subject: string,
   work: (approvedBy?: string) => Promise<unknown>,
+  authorIds?: readonly string[],
 ) => Promise<unknown>;
+
+/** Returns the IDs of the accounts that have created or edited a draft. None of them may approve it (ADR 187). */
+export async function listAuthors(
+  context: ServiceContext,
+  { id, createdBy }: CampaignProgress,
+): Promise<readonly string[]> {
+  const creator = context.accounts.accounts.find(({ name }) => name === createdBy);
+  return [...(creator ? [creator.accountId] : []), ...(await new CampaignStore(context).listEditors(id))];
+}
 
 /**
  * Decides whose campaign it is. That of a department's user belongs to the department, which may be left out if only
@@ -209,7 +220,7 @@ export async function editCampaign(
     ...(owner && { owner }),
   });
   if (settings.channels.includes('agent')) checkAttended(context, map, outreachOf(settings));
-  const save = () => business('editCampaign', { id, settings, changedWallMs });
+  const save = () => business('editCampaign', { id, settings, changedWallMs, editorId: actor.accountId });
   const subject = describeReach({ ...campaign, settings });
   const isReworded = (['templateId', 'smsText', 'callText'] as const).some(
     (name) => settings[name] !== before[name],
@@ -241,7 +252,7 @@ export async function controlCampaign(
   const start = (approvedBy?: string) =>
     business('controlCampaign', { id, action, changedWallMs, ...(approvedBy && { approvedBy }) });
   await (needsApprovalToStart(campaign) && state === 'draft'
-    ? withApproval(describeReach(campaign), start)
+    ? withApproval(describeReach(campaign), start, await listAuthors(context, campaign))
     : start());
 }
 

@@ -32,7 +32,7 @@ declare module '#cluster/store/table-rows.js' {
   }
 }
 
-/** The users are account IDs, and `trial` and `pack` are JSON. */
+/** The users are account IDs, and `authors`, `trial` and `pack` are JSON. */
 export type PackRow = ResultRow<typeof SELECT_PACKS>;
 
 interface Settings {
@@ -43,9 +43,18 @@ interface Settings {
 const FEED_TIMEOUT_MS = 10_000;
 const NO_SETTINGS: Settings = { source: { feedUrl: '', publishers: [] }, feedCheck: null };
 
+/**
+ * The hospital's own rules are edited as a copy, so a version also contains the unreviewed changes of those since the last
+ * approved one. A rejected version does not count, unless its rules have been saved again.
+ */
+const AUTHORS = `(SELECT json_group_array(DISTINCT earlier.received_by) FROM risk_packs earlier
+  WHERE risk_packs.key_id = '${OWN_KEY_ID}' AND earlier.key_id = risk_packs.key_id AND earlier.version < risk_packs.version
+    AND (earlier.state <> 'rejected' OR earlier.pack -> 'rules' = risk_packs.pack -> 'rules')
+    AND NOT EXISTS (SELECT 1 FROM risk_packs reviewed WHERE reviewed.key_id = earlier.key_id
+      AND reviewed.approved_by IS NOT NULL AND reviewed.version BETWEEN earlier.version AND risk_packs.version))`;
 export const SELECT_PACKS = `SELECT pack_id AS packId, key_id AS keyId, state, received_by AS receivedBy, shadow_by AS shadowBy,
   shadow_wall_ms AS shadowWallMs, approved_by AS approvedBy, trial, pack, version, received_wall_ms,
-  pack_id = ${ACTIVE_PACK_ID} AS isActive /* number | null */ FROM risk_packs`;
+  ${AUTHORS} AS authors /* string */, pack_id = ${ACTIVE_PACK_ID} AS isActive /* number | null */ FROM risk_packs`;
 /** The approved pack whose version one with the key `?1` must exceed. Own and signed packs are numbered separately. */
 export const RIVAL_PACK_ID = `(SELECT pack_id FROM risk_packs WHERE state = 'approved'
   AND (key_id = '${OWN_KEY_ID}') = (?1 = '${OWN_KEY_ID}') ORDER BY approved_wall_ms DESC LIMIT 1)`;
@@ -67,6 +76,7 @@ const BUILT_IN_ROW: Omit<PackRow, 'isActive' | 'version' | 'received_wall_ms'> =
   shadowBy: null,
   shadowWallMs: null,
   approvedBy: null,
+  authors: '[]',
   trial: null,
   pack: JSON.stringify(BUILT_IN_PACK),
 };
@@ -208,7 +218,8 @@ export async function checkFeed(context: ServiceContext, connector: Connector): 
 export const requestersOf = ({
   receivedBy,
   shadowBy,
-}: Pick<PackRow, 'receivedBy' | 'shadowBy'>): string[] => [receivedBy, shadowBy ?? ''];
+  authors,
+}: Pick<PackRow, 'receivedBy' | 'shadowBy' | 'authors'>): string[] => [receivedBy, shadowBy ?? '', ...(JSON.parse(authors) as string[])];
 
 /** Returns the 50 newest packs, the active one in any case, and the built-in one. */
 export async function listPacks(

@@ -1,7 +1,7 @@
 import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
 import { CAMPAIGN_APPROVALS } from './model/approvals.js';
-import { broadcastNameOf, isDraftBroadcast, routes, startApprovedBroadcast } from './routes.js';
+import { broadcastNameOf, isDraftBroadcast, listBroadcastAuthors, routes, startApprovedBroadcast } from './routes.js';
 
 const NEEDS = [
   'clock',
@@ -30,6 +30,7 @@ export const campaigns = defineFeature(NEEDS, {
       ...CAMPAIGN_APPROVALS.broadcast,
       isKnown: isDraftBroadcast,
       nameOf: broadcastNameOf,
+      listAuthors: listBroadcastAuthors,
       execute: startApprovedBroadcast,
     },
     campaign: CAMPAIGN_APPROVALS.campaign,

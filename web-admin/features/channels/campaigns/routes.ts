@@ -19,6 +19,7 @@ import {
   editCampaign,
   exportRecipients,
   getCampaign,
+  listAuthors,
   listCampaigns,
   listRecipients,
   needsApprovalToStart,
@@ -203,6 +204,10 @@ export async function broadcastNameOf({ context }: Parts, id: string): Promise<s
   return (await readCampaign(context, id)).settings.name;
 }
 
+export async function listBroadcastAuthors({ context }: Parts, id: string): Promise<readonly string[]> {
+  return listAuthors(context, await readCampaign(context, id));
+}
+
 export async function startApprovedBroadcast(
   { context }: Parts,
   id: string,
@@ -215,8 +220,8 @@ export async function startApprovedBroadcast(
 }
 
 function approvalFor({ identity, context }: Parts, account: Session['account']): WithApproval {
-  return (subject, work) =>
-    withApproval(identity, account, { kind: 'campaign', subject }, (approverId) =>
+  return (subject, work, authorIds) =>
+    withApproval(identity, account, { kind: 'campaign', subject, authorIds }, (approverId) =>
       work(approverId && context.accounts.nameOf(approverId)),
     );
 }

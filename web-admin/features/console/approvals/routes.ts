@@ -16,6 +16,7 @@ import {
   assertSecondPerson,
   auditDetailOf,
   fileRequest,
+  partiesOf,
   refuseRoles,
   saveApproval,
   subjectOf,
@@ -88,7 +89,7 @@ function assertMayDecide(
   assertSecondPerson(identity, {
     decision: 'approval',
     approverId: by,
-    requesterIds: isOverride ? listInterested(identity, record) : [record.requestedBy],
+    requesterIds: isOverride ? listInterested(identity, record) : partiesOf(record),
     request: isOverride || decision === 'refuse' ? undefined : record,
     action: AUDITED[decision],
     subject: record.approvalId,
@@ -189,11 +190,12 @@ export function routes(kinds: ApprovalKind[]) {
       async handle({ parts, identity, clock, account, body }) {
         const { kind, subject } = body;
         const action = getAction(parts, kind);
-        const { requesters, about, isKnown, nameOf } = action;
+        const { requesters, about, isKnown, nameOf, listAuthors } = action;
         if (!mayRequest(action, account.roles)) throw refuseRoles(identity, account, kind, requesters);
         if ((await isKnown?.(subject)) === false)
           throw requestErrors.PANEL_NOT_FOUND({ what: about ?? 'subject', id: subject });
-        const record = fileRequest(identity, account.accountId, { ...body, name: await nameOf?.(subject) });
+        const record = fileRequest(identity, account.accountId, {
+...body, name: await nameOf?.(subject), authorIds: await listAuthors?.(subject) });
         return viewApproval(identity, record, clock.wallMs());
       },
     }),

@@ -46,6 +46,11 @@ export const sharing = defineFeature(NEEDS, {
         const { title, partner } = (await getAgreement(sharingContextOf(parts), id)).document;
         return `${title} (${partner.name})`;
       },
+      // The sealed row does not name the account that has drafted it.
+      async listAuthors({ auditLog }, subject) {
+        const drafted = await auditLog.search({ action: 'agreementDrafted', subject, outcome: 'done', limit: 1 });
+        return drafted.map(({ actor }) => actor);
+      },
       execute: (parts, id, requesterId, approverId) =>
         signApproved(sharingContextOf(parts), id, requesterId, approverId),
     },

@@ -74,6 +74,10 @@ export const messages = {
   'approval.note': { en: 'Comment: {note}', zh: '审批意见：{note}' },
   'approval.decidedBy': { en: 'reviewed by {name}', zh: '审批人：{name}' },
   'approval.other': { en: 'Awaiting another user’s approval', zh: '需由其他用户审批' },
+  'approval.author': {
+    en: 'You have written or edited this, so another user must approve it',
+    zh: '您参与过编写或修改，需由其他用户审批',
+  },
   'approval.approve': { en: 'Approve', zh: '同意' },
   'approval.refuseWhy': {
     en: 'Reason, shown to the requester (optional)',

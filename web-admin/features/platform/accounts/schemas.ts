@@ -17,6 +17,9 @@ export const ApprovalView = Type.Object({
   reason: Type.String(),
   requestedBy: Type.String(),
   requestedByName: Type.String(),
+  authorIds: Type.Optional(
+    Type.Array(Type.String(), { description: 'The other accounts that have prepared the subject, and cannot decide.' }),
+  ),
   requestedWallMs: Type.Number(),
   expiresWallMs: Type.Number(),
   state: Type.Enum(['pending', 'approved', 'refused', 'withdrawn', 'expired']),

@@ -2,13 +2,14 @@
 import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import { approvalStateOf } from '#web-admin/auth/approval-state.js';
 import type { Identity } from '#web-admin/auth/identity.js';
-import { isUsable, subjectOf } from '#web-admin/auth/approvals.js';
+import { isUsable, partiesOf, subjectOf } from '#web-admin/auth/approvals.js';
 import type { ApprovalView } from './schemas.js';
 
 export function viewApproval(identity: Identity, record: ApprovalRecord, nowWallMs: number): ApprovalView {
   const { approvalId, revision, kind, reason, requestedBy, requestedWallMs, expiresWallMs } = record;
   const { decidedBy, decidedWallMs, decisionNote } = record;
   const { name: subjectName } = record.details;
+  const [, ...authorIds] = partiesOf(record);
   const { cache } = identity.options;
   return {
     approvalId,
@@ -25,6 +26,7 @@ export function viewApproval(identity: Identity, record: ApprovalRecord, nowWall
     isUsable: isUsable(identity, record),
     subject: subjectOf(identity, record),
     ...(subjectName !== undefined && { subjectName }),
+    ...(authorIds.length > 0 && { authorIds }),
     requestedByName: cache.nameOf(requestedBy),
     decidedByName: decidedBy === null ? null : cache.nameOf(decidedBy),
   };

@@ -149,6 +149,7 @@ export const routes = {
     handle({ parts, commands, account, session, params, query }) {
       const command = withWeakeningApproval(parts, account, (approved) =>
         commands.ask('calls', 'activateFlows', { ...params, ...query, by: account.name, approved }),
+async () => (await commands.ask('calls', 'flowsVersions')).find(({ version }) => version === params.version)?.createdBy,
       );
       return audited(parts, session, 'flowsActivated', command);
     },

@@ -139,6 +139,7 @@ export const routes = {
     handle({ parts, commands, account, session, params, query }) {
       const command = withWeakeningApproval(parts, account, (approved) =>
         commands.ask('calls', 'activateRouting', { ...params, ...query, by: account.name, approved }),
+async () => (await commands.ask('calls', 'routingVersions')).find(({ version }) => version === params.version)?.createdBy,
       );
       return audited(parts, session, 'routingActivated', command);
     },

@@ -73,6 +73,8 @@ function Decisions({ one, done }: DecisionProps): ReactNode {
       </>
     );
   if (!mayDecide(findApprovalRule(one.kind), account.roles)) return null;
+  if (one.authorIds?.includes(account.accountId) === true)
+    return <span className="hint">{t('approval.author')}</span>;
   return (
     <>
       <SmallButton type="primary" disabled={isDecided} onClick={() => send('approve')}>
