@@ -37,7 +37,11 @@ function findEntryProblems(
   return [
     ...numbers
       .filter(([, number]) => isMistypedMobile(number))
-      .map(([path, number]) => ({ path, problem: `${number} is not a whole mobile number`, fix: configHints.mobileLength.en })),
+      .map(([path, number]) => ({
+        path,
+        problem: `${number} is not a whole mobile number`,
+        fix: configHints.mobileLength.en,
+      })),
     ...findUnknownNodes(seats, site),
     ...checkLines({ trunks, phoneNetworks: phoneNetworks ?? [] }, site),
     ...findLeadingZeros({ trunks, phoneNetworks, unpinnedNetworks }, ''),

@@ -242,7 +242,9 @@ export async function withApproval<T>(
     return work();
   }
   const own = cache.approvals
-    .filter((one) => one.kind === kind && one.requestedBy === accountId && subjectOf(identity, one) === subject)
+    .filter(
+      (one) => one.kind === kind && one.requestedBy === accountId && subjectOf(identity, one) === subject,
+    )
     // An account that has edited the subject after the request was filed may be its approver.
     .filter((one) => authorIds.every((id) => partiesOf(one).includes(id)));
   const approved = own.find((one) => isUsable(identity, one));

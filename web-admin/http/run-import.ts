@@ -78,7 +78,9 @@ const ImportPreview = frozen(
         reason: Type.Optional(Type.String({ description: 'Why an `unchanged` row is left out.' })),
       }),
     ),
-    warning: Type.Optional(Type.String({ description: 'What to check before accepting. It does not block the import.' })),
+    warning: Type.Optional(
+      Type.String({ description: 'What to check before accepting. It does not block the import.' }),
+    ),
     problems: Type.Array(Type.Object({ line: integer, field: string, value: string, fix: string, hint })),
     counts: Type.Object({ add: integer, change: integer, unchanged: integer, problems: integer }),
     digest: Type.String({ description: 'Send it as `accept`, with the same file and mapping, to import.' }),
@@ -111,7 +113,9 @@ interface Importer<S extends TObject, Result> extends ListFormat<S> {
     report: ReportProblem,
   ) => readonly Planned[] | Promise<readonly Planned[]>;
   /** Returns what the user should check about the rows that would be added, if anything. */
-  readonly warn?: (added: readonly ImportRow<Static<S>>[]) => Readonly<Record<'en' | 'zh', string>> | undefined;
+  readonly warn?: (
+    added: readonly ImportRow<Static<S>>[],
+  ) => Readonly<Record<'en' | 'zh', string>> | undefined;
   /** Saves and audits the rows that are not `unchanged`. */
   readonly apply: (rows: readonly (ImportRow<Static<S>> & { readonly action: Action })[]) => Promise<Result>;
 }

@@ -22,7 +22,11 @@ export function checkEnteredRouting({ departments }: Routing, before: Routing): 
   const known = new Set(before.departments.map(({ onCallNumber }) => onCallNumber));
   const problems = departments.flatMap(({ onCallNumber = '' }, index) =>
     isMistypedMobile(onCallNumber) && !known.has(onCallNumber)
-      ? { path: `departments[${String(index)}].onCallNumber`, problem: `${onCallNumber} is not a whole mobile number`, fix: configHints.mobileLength.en }
+      ? {
+          path: `departments[${String(index)}].onCallNumber`,
+          problem: `${onCallNumber} is not a whole mobile number`,
+          fix: configHints.mobileLength.en,
+        }
       : [],
   );
   if (problems.length > 0) throw invalidConfig('routing', problems);
@@ -32,7 +36,13 @@ export class VersionedRouting extends VersionedConfig<Routing> {
   readonly #dryRun: RoutingDryRun;
 
   constructor({ past, onRouting, ...options }: VersionedRoutingOptions) {
-    super({ ...options, kind: 'routing', onAccepted: onRouting, listWeakenings: listRoutingWeakenings, checkEntered: checkEnteredRouting });
+    super({
+      ...options,
+      kind: 'routing',
+      onAccepted: onRouting,
+      listWeakenings: listRoutingWeakenings,
+      checkEntered: checkEnteredRouting,
+    });
     this.#dryRun = new RoutingDryRun({ past, clock: options.clock });
   }
 

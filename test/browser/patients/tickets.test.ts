@@ -178,4 +178,25 @@ spec('tickets in a browser', { deadlineMs: 240_000 }, (it, before) => {
       ['inProgress', 'open', 'resolved'],
     );
   });
+
+  it('says who closes a complaint about the office, and asks for an office while the site has none', async () => {
+    const { page } = pages;
+    const update = (change: string) =>
+      store.execute([[`UPDATE tickets SET ${change} WHERE ticket_id = 'demo-2'`]], DEADLINE_MS);
+    await update("status = 'open', department = 'complaints', owner = NULL, concerned = 'complaints'");
+    await pages.goTo('tickets/demo-2');
+    await page.locator('.ticket').getByText('whose members cannot close it').waitFor();
+
+    await update("settler = 'supervisor'");
+    const departments = exampleRouting.departments.filter(({ id }) => id !== 'complaints');
+    pages.panel.answers.set('directory', { ...EXAMPLE_DIRECTORY, departments });
+    await pages.panel.live.refreshDirectory();
+    await page.reload();
+    await pages.show({});
+    await page.locator('.ticket').getByText('No complaints office has been chosen').waitFor();
+    assert.equal(await findViolations(page), []);
+    await pages.goTo('tickets');
+    await button('Choose the complaints office').click();
+    await page.getByRole('dialog').getByLabel('Complaints office').waitFor();
+  });
 });

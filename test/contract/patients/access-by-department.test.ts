@@ -55,7 +55,9 @@ async function start(user: User, settings: object): Promise<string> {
 async function approveLatest(user: User): Promise<string> {
   const requests = await user<{ approvalId: string; state: string }[]>('approvals');
   const { approvalId } = requests.find(({ state }) => state === 'pending')!;
-  const decided = await user<{ state: string } | string>(`approvals/${approvalId}/decision`, { decision: 'approve' });
+  const decided = await user<{ state: string } | string>(`approvals/${approvalId}/decision`, {
+    decision: 'approve',
+  });
   return typeof decided === 'string' ? decided : decided.state;
 }
 
@@ -360,7 +362,11 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     const scene = await AccessScene.open(t, store);
     const requester = await scene.mapClinics();
     const creator = await scene.user('dutyManager');
-    const { id } = await creator<{ id: string }>('campaigns', { ...LINK_SMS, kind: 'broadcast', regions: ['11'] });
+    const { id } = await creator<{ id: string }>('campaigns', {
+      ...LINK_SMS,
+      kind: 'broadcast',
+      regions: ['11'],
+    });
     await store.execute([["UPDATE campaigns SET state = 'draft' WHERE id = ?", id]], 5000);
     await requester('approvals', { kind: 'broadcast', subject: id, reason: '停电', hours: 1 });
     assert.is(await approveLatest(creator), 'PANEL_APPROVAL_REFUSED');

@@ -83,7 +83,15 @@ spec('the alert routes', { deadlineMs: 60_000 }, (it) => {
     const { get } = await connect();
     const count = async (query: string) =>
       (await get(`/api/alerts?${encodeURI(query)}`)).json<unknown[]>().length;
-    for (const query of ['', 'text=ups', 'text=ＵＰＳ', 'text=离线', 'text=離線', 'text=B is offline', 'severity=critical&to=1000'])
+    for (const query of [
+      '',
+      'text=ups',
+      'text=ＵＰＳ',
+      'text=离线',
+      'text=離線',
+      'text=B is offline',
+      'severity=critical&to=1000',
+    ])
       assert.is(await count(query), 1, query);
     for (const query of ['text=%', 'severity=warning', 'from=1001']) assert.is(await count(query), 0, query);
   });

@@ -219,7 +219,11 @@ export const requestersOf = ({
   receivedBy,
   shadowBy,
   authors,
-}: Pick<PackRow, 'receivedBy' | 'shadowBy' | 'authors'>): string[] => [receivedBy, shadowBy ?? '', ...(JSON.parse(authors) as string[])];
+}: Pick<PackRow, 'receivedBy' | 'shadowBy' | 'authors'>): string[] => [
+  receivedBy,
+  shadowBy ?? '',
+  ...(JSON.parse(authors) as string[]),
+];
 
 /** Returns the 50 newest packs, the active one in any case, and the built-in one. */
 export async function listPacks(

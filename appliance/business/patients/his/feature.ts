@@ -144,7 +144,15 @@ export class HisFeature implements Feature {
       hasCampuses: () => campuses.list.length > 0,
     });
     const heldNumbers = new HeldReports(reviews.table, () => reviews.table.listPossibleNumbers());
-    const directory = new PatientDirectory(context, { keys, writer, ingest, queue, reviews, heldNumbers, links });
+    const directory = new PatientDirectory(context, {
+      keys,
+      writer,
+      ingest,
+      queue,
+      reviews,
+      heldNumbers,
+      links,
+    });
     const identity = new IdentityChecks(context, { keys, directory, queue, patientMessages });
     const campuses = new Campuses(context);
     const table = new OutboxStore(context);

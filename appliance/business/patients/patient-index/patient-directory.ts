@@ -242,7 +242,9 @@ export class PatientDirectory {
     const sinceWallMs = nowOf(this.#context.clock) - NUMBER_VALID_MS;
     const canAsk = this.#parts.links.findFor('patients')?.adapter.findPatients !== undefined;
     const isPolled = this.#feedsOf('pollPatients').length > 0;
-    const isCurrent = this.hasFeed ? await this.#hasFeedDelivered(sinceWallMs) : (canAsk || isPolled) && !isStale;
+    const isCurrent = this.hasFeed
+      ? await this.#hasFeedDelivered(sinceWallMs)
+      : (canAsk || isPolled) && !isStale;
     const isHeld = await this.#parts.heldNumbers.findMatcher();
     const isOld = ({ phonesWallMs }: IndexedPatient): boolean => !isCurrent && phonesWallMs <= sinceWallMs;
     const isInReview = ({ patient, phonesWallMs }: IndexedPatient): boolean =>

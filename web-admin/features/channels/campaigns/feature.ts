@@ -1,7 +1,13 @@
 import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
 import { CAMPAIGN_APPROVALS } from './model/approvals.js';
-import { broadcastNameOf, isDraftBroadcast, listBroadcastAuthors, routes, startApprovedBroadcast } from './routes.js';
+import {
+  broadcastNameOf,
+  isDraftBroadcast,
+  listBroadcastAuthors,
+  routes,
+  startApprovedBroadcast,
+} from './routes.js';
 
 const NEEDS = [
   'clock',

@@ -195,7 +195,10 @@ export function routes(kinds: ApprovalKind[]) {
         if ((await isKnown?.(subject)) === false)
           throw requestErrors.PANEL_NOT_FOUND({ what: about ?? 'subject', id: subject });
         const record = fileRequest(identity, account.accountId, {
-...body, name: await nameOf?.(subject), authorIds: await listAuthors?.(subject) });
+          ...body,
+          name: await nameOf?.(subject),
+          authorIds: await listAuthors?.(subject),
+        });
         return viewApproval(identity, record, clock.wallMs());
       },
     }),

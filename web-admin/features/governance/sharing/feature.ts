@@ -48,7 +48,12 @@ export const sharing = defineFeature(NEEDS, {
       },
       // The sealed row does not name the account that has drafted it.
       async listAuthors({ auditLog }, subject) {
-        const drafted = await auditLog.search({ action: 'agreementDrafted', subject, outcome: 'done', limit: 1 });
+        const drafted = await auditLog.search({
+          action: 'agreementDrafted',
+          subject,
+          outcome: 'done',
+          limit: 1,
+        });
         return drafted.map(({ actor }) => actor);
       },
       execute: (parts, id, requesterId, approverId) =>

@@ -18,7 +18,9 @@ export const ApprovalView = Type.Object({
   requestedBy: Type.String(),
   requestedByName: Type.String(),
   authorIds: Type.Optional(
-    Type.Array(Type.String(), { description: 'The other accounts that have prepared the subject, and cannot decide.' }),
+    Type.Array(Type.String(), {
+      description: 'The other accounts that have prepared the subject, and cannot decide.',
+    }),
   ),
   requestedWallMs: Type.Number(),
   expiresWallMs: Type.Number(),

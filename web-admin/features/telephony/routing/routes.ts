@@ -137,9 +137,14 @@ export const routes = {
     response: VersionView,
     isPassThrough: true,
     handle({ parts, commands, account, session, params, query }) {
-      const command = withWeakeningApproval(parts, account, (approved) =>
-        commands.ask('calls', 'activateRouting', { ...params, ...query, by: account.name, approved }),
-async () => (await commands.ask('calls', 'routingVersions')).find(({ version }) => version === params.version)?.createdBy,
+      const command = withWeakeningApproval(
+        parts,
+        account,
+        (approved) =>
+          commands.ask('calls', 'activateRouting', { ...params, ...query, by: account.name, approved }),
+        async () =>
+          (await commands.ask('calls', 'routingVersions')).find(({ version }) => version === params.version)
+            ?.createdBy,
       );
       return audited(parts, session, 'routingActivated', command);
     },

@@ -44,7 +44,9 @@ export class HeldReports {
     const messages = [...this.#words.values()];
     return (id, sinceWallMs = 0) => {
       const wanted = wordsOf(id).map((word) => ` ${word} `);
-      return messages.some(({ words, wallMs }) => wallMs >= sinceWallMs && wanted.every((word) => words.includes(word)));
+      return messages.some(
+        ({ words, wallMs }) => wallMs >= sinceWallMs && wanted.every((word) => words.includes(word)),
+      );
     };
   }
 }

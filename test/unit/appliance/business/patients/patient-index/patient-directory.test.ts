@@ -160,7 +160,11 @@ cases('the owners of a number', findOwners, [
   ['include a recent copy at a site that has only files', { source: 'file', ageMs: DAY_MS - 1 }, '1 current'],
   ['exclude a copy of a day at a site that has only files', { source: 'file', ageMs: DAY_MS }, '0 doubted'],
   ['exclude a patient whose change awaits review', { source: 'feed', ageMs: 0, review: 'held' }, '0 doubted'],
-  ['exclude a patient until the review list is read', { source: 'feed', ageMs: 0, review: 'unread' }, '0 doubted'],
+  [
+    'exclude a patient until the review list is read',
+    { source: 'feed', ageMs: 0, review: 'unread' },
+    '0 doubted',
+  ],
   ['exclude an unconfirmed number', { source: 'feed', ageMs: 0, hasLoadedNumbers: true }, '0 current'],
 ]);
 
