@@ -672,6 +672,7 @@ async function main(): Promise<void> {
     access,
     control,
     media,
+    counters,
     signalling,
     takeover,
     clock,

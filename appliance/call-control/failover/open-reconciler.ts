@@ -7,7 +7,7 @@ import type { Takeover } from './takeover.js';
 
 interface OpenReconcilerOptions
   extends
-    Pick<ReconcilerOptions, 'control' | 'media' | 'clock' | 'log'>,
+    Pick<ReconcilerOptions, 'control' | 'media' | 'counters' | 'clock' | 'log'>,
     Pick<RelayRecordsOptions, 'access'> {
   readonly site: Site;
   readonly node: string;

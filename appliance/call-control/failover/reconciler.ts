@@ -11,6 +11,7 @@ import type { RelayRecords } from '#cluster/live-state/relay-records.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { Partner } from '../replication/partner-sync.js';
+import type { SrtpCounterSync } from '../replication/srtp-counter-sync.js';
 import type { MediaPort } from '../ports/media-port.js';
 import {
   findStaleReplicas,
@@ -59,6 +60,7 @@ export interface ReconcilerOptions {
    */
   readonly endOrphanedDialogs: () => Promise<number>;
   readonly relayRecords: Pick<RelayRecords, 'renotify' | 'close'>;
+  readonly counters: Pick<SrtpCounterSync, 'catchUp'>;
   /** Resolves when all calls to be adopted from a previous process or the partner have resumed. */
   readonly settled: () => Promise<unknown>;
   readonly clock: Clock;
@@ -178,7 +180,7 @@ export class Reconciler {
    * Handles the partner's messages about replicas of local calls and about local replicas of its calls. Never rejects.
    */
   async onPartner(message: ReplicaMessage): Promise<void> {
-    const { media, control, relayRecords } = this.#options;
+    const { media, control, relayRecords, counters } = this.#options;
     const { mediaCallIds } = message;
     if (message.kind === 'replicasWanted') {
       const due = mediaCallIds.filter((id) => media.openCalls.has(id));
@@ -212,6 +214,7 @@ export class Reconciler {
       // A call that has no record yet must be saved before it can be published.
       for (const { mediaCallId } of control.calls.states)
         if (due.includes(mediaCallId)) await media.persistCall(mediaCallId);
+      await counters.catchUp();
       return { wrong: due.length, repaired: due.length };
     });
     // Send this last, because the partner may be given our calls from then on.

@@ -130,19 +130,20 @@ function readReceived(record: string): ReadonlySet<string | undefined> {
  * Checks one stream in one direction.
  * @param previousIndex The index in the replica; 0 if unknown.
  * @param currentIndex The current index; 0 if no packet has arrived either.
- * @param isReceived Whether the stream comes from a party and so may have started before the takeover.
+ * @param isForwarded Whether rtpengine encrypts a stream that comes from a party, and so may have started before the takeover.
+ *   The index of a stream that it decrypts is proved by the packet's authentication.
  */
 function checkStream(
   previousIndex: number,
   currentIndex: number,
   aheadMax: number,
-  isReceived: boolean,
+  isForwarded: boolean,
 ): CounterStatus {
   // Counting from zero is correct until the sequence number first wraps.
   if (currentIndex === 0) return previousIndex < INDEX_DISTANCE_MAX ? 'noRtp' : 'lost';
   if (currentIndex === previousIndex) return 'noRtp';
   // The stream started after the replica was written, and such a low index may mean that it has wrapped since.
-  if (previousIndex === 0) return isReceived && currentIndex <= aheadMax ? 'lost' : 'kept';
+  if (previousIndex === 0) return isForwarded && currentIndex <= aheadMax ? 'lost' : 'kept';
   // For gaps of less than one full wrap, a wrong estimate is lower than the replica's index.
   return aheadMax < 2 * INDEX_DISTANCE_MAX &&
     currentIndex > previousIndex &&
@@ -173,7 +174,7 @@ export function checkCounterContinuity(
   const ways = DIRECTIONS.map((way) =>
     ssrcs.map((ssrc) => {
       const [previousIndex, currentIndex] = [indexOf(copied.get(ssrc), way), indexOf(counted.get(ssrc), way)];
-      return checkStream(previousIndex, currentIndex, aheadMax, received.has(ssrc));
+      return checkStream(previousIndex, currentIndex, aheadMax, way === 'out_srtp_index' && received.has(ssrc));
     }),
   );
   if (ways.flat().includes('lost')) return 'lost';

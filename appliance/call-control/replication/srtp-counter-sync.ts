@@ -107,11 +107,35 @@ export class SrtpCounterSync {
     }
     this.#written.add(mediaCallId);
     if (this.#written.size > 1) return;
-    clock.schedule(isPartnerUp() ? BATCH_DELAY_MS : BATCH_DELAY_NO_PARTNER_MS, () => {
-      const batch = new Set(this.#written);
-      this.#written.clear();
-      void this.#complete(batch);
-    });
+    clock.schedule(
+      isPartnerUp() ? BATCH_DELAY_MS : BATCH_DELAY_NO_PARTNER_MS,
+      () => void this.#completeBatch(),
+    );
+  }
+
+  /**
+   * Brings the counters of all calls up to date. They are saved rarely while the partner is down, so a partner that has
+   * returned must wait for this before it is given calls. Never rejects.
+   */
+  async catchUp(): Promise<void> {
+    const { clock } = this.#options;
+    const due = new Set(
+      idsOf(this.#encrypted()).filter((id) => {
+        const { atMs, isSynced } = this.#savedOf(id);
+        return !isSynced || clock.monotonicMs() - atMs >= STALE_AFTER_MS;
+      }),
+    );
+    if (due.size + this.#written.size === 0) return;
+    await this.#persistEach((id) => due.has(id));
+    // The notification of a write may arrive after rtpengine's response.
+    await clock.sleep(BATCH_DELAY_MS);
+    await this.#completeBatch();
+  }
+
+  #completeBatch(): Promise<void> {
+    const batch = new Set(this.#written);
+    this.#written.clear();
+    return this.#complete(batch);
   }
 
   /**
@@ -209,6 +233,7 @@ export class SrtpCounterSync {
   /** Adds the counters to the records that rtpengine has written. Never rejects. */
   async #complete(written: ReadonlySet<string>): Promise<void> {
     const { own, calls, clock, log, isPartnerUp } = this.#options;
+    if (written.size === 0) return;
     const due = calls().filter((call) => written.has(call.mediaCallId) && isEncrypted(call));
     const negotiated = new Set(idsOf(due).filter((id) => !this.#requested.has(id)));
     for (const id of written) this.#requested.delete(id);

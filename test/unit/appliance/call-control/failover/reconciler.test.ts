@@ -17,6 +17,8 @@ class Bench {
   readonly writtenDown: string[] = [];
   readonly reported: PartnerMessage[] = [];
   orphanedDialogs = 0;
+  /** Resolves when the SRTP counters are up to date. */
+  caughtUp = Promise.resolve();
   /** Resolves when all adopted calls have resumed. */
   settled: Promise<unknown> = Promise.resolve();
   readonly partner = {
@@ -58,6 +60,7 @@ class Bench {
           return Promise.resolve(ids.length);
         },
       },
+      counters: { catchUp: () => this.caughtUp },
       endOrphanedDialogs: () => Promise.resolve(this.orphanedDialogs),
       settled: () => this.settled,
       clock: this.clock,
@@ -121,6 +124,18 @@ spec('reconciler', (it) => {
     await bench.reconciler.onPartner(holds);
     assert.equal([bench.reportedAgain, bench.writtenDown], [['not held', 'not held'], ['not held']]);
     assert.equal(bench.find('replicas'), [1, 1]);
+  });
+
+  it("confirms the partner's replicas only once they have the SRTP counters", async () => {
+    const bench = new Bench();
+    await bench.poll();
+    bench.reported.length = 0;
+    bench.caughtUp = bench.clock.sleep(300);
+    void bench.reconciler.onPartner({ kind: 'replicas', mediaCallIds: [] });
+    await bench.clock.advance(200);
+    assert.equal(bench.reported, []);
+    await bench.clock.advance(100);
+    assert.equal(bench.reported, [{ kind: 'replicasEnded', mediaCallIds: [] }]);
   });
 
   it('republishes local calls immediately when the partner requests them, and no others', async () => {

@@ -128,7 +128,7 @@ spec('SRTP counters', (it) => {
   it('are kept for a call that was too new to have been saved, unless a stream may have wrapped', () => {
     const unsaved = after(0, record([], []));
     assert.is(judge(unsaved, after(2, at(9000, 30_000))), 'kept');
-    assert.is(judge(unsaved, after(2, at(40, 30_000))), 'lost', 'the phone may have wrapped');
+    assert.is(judge(unsaved, after(2, at(40, 30_000))), 'kept', "the phone's packets were authenticated");
     assert.is(judge(unsaved, after(2, at(9000, 40))), 'lost', 'the other party may have wrapped');
     assert.is(judge(unsaved, after(30, at(9000, 30_000))), 'lost', 'a save has been missed');
   });

@@ -54,6 +54,8 @@ class Bench {
   isPlanned = false;
   /** A media call ID for which rtpengine commands fail. */
   refused = '';
+  /** What rtpengine writes when it next saves a call; by default the same as before. */
+  unsaved: string | undefined;
   calls = CALLS;
   readonly counters: SrtpCounterSync;
 
@@ -68,7 +70,7 @@ class Bench {
         persistCall: (mediaCallId) => {
           this.writtenDown.push(mediaCallId);
           if (mediaCallId === this.refused) return Promise.reject(new Error('hangs'));
-          const known = this.own.get(mediaCallId);
+          const known = this.unsaved ?? this.own.get(mediaCallId);
           if (known !== undefined) {
             // rtpengine rewrites the whole record and drops the added field.
             this.own.set(mediaCallId, known.replace(/,"ssrc_table":.*/, '}'));
@@ -162,6 +164,23 @@ spec('SRTP counter sync', (it) => {
     await bench.clock.advance(2000);
     assert.equal(bench.writtenDown, ['secure']);
   });
+
+  for (const ageMs of [500, 3000, 7000, 9000, 11_000, 13_000, 60_000])
+    it(`catches up with a call that began ${String(ageMs)} ms before the partner returned`, async () => {
+      const bench = new Bench();
+      bench.calls = CALLS.slice(0, 1);
+      bench.isPartnerUp = false;
+      bench.counters.start();
+      bench.own.set('secure', record(0));
+      bench.counters.onWritten('secure');
+      // The counters reach the record only when rtpengine saves the call.
+      bench.unsaved = record(70_000);
+      await bench.clock.advance(ageMs);
+      bench.isPartnerUp = true;
+      const replica = bench.counters.catchUp().then(() => bench.own.get('secure'));
+      await bench.clock.advance(100);
+      assert.match((await replica) ?? '', /"ssrc_table":.*70000/);
+    });
 
   it('refreshes records every five minutes without a partner, even if rtpengine refuses one', async () => {
     const bench = new Bench();
