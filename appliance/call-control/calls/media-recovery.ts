@@ -8,7 +8,7 @@ import { mediaErrors } from '../media/errors.js';
 import { answerSameMedia } from '../media/sdp/answers.js';
 import { codecOf, offerOwnEventType, withOfferedEvents, withoutEvents } from '../media/sdp/codecs.js';
 import { isHold } from '../media/sdp/direction.js';
-import { isAtOtherPort } from '../media/sdp/endpoint.js';
+import { hasMoved, isAtOtherPort } from '../media/sdp/endpoint.js';
 import { isSameKey, profileOf } from '../media/sdp/srtp.js';
 import type { JoinedLeg, MediaLeg } from '../ports/media-port.js';
 import type { CallContext } from './call-context.js';
@@ -119,7 +119,8 @@ export class MediaRecovery {
       if (!isTalking && (other ?? joining) !== undefined) return undefined;
       const counterpart = legId === caller.legId ? other : caller;
       const party = isTalking && counterpart ? this.#asJoined(counterpart) : undefined;
-      const answer = await this.#options.media.renew(this.#call.mediaLeg(legId), sdp, party);
+      const own = { ...this.#call.mediaLeg(legId), hasMoved: hasMoved(leg.sdp, sdp) };
+      const answer = await this.#options.media.renew(own, sdp, party);
       this.#call.onBridged();
       this.#reinvitePending.delete(legId);
       this.#call.apply({ kind: 'legRenegotiated', legId, sdp, isHold: isHold(sdp) });
@@ -149,7 +150,11 @@ export class MediaRecovery {
       });
       // Limit the wait, because the offering party and all rtpengine commands of this call are blocked meanwhile.
       const answered = await Promise.race([reinvite, clock.sleep(REINVITE_TIMEOUT_MS)]);
-      if (typeof answered === 'string') return answered;
+      if (typeof answered === 'string') {
+        // It is too late to give a new key to a party that moves in its answer, so the session is replaced.
+        if (isSrtp(party) && hasMoved(sdp, answered)) this.#requestMediaRebuild(legId);
+        return answered;
+      }
       void reinvite
         .then(() => clock.sleep(RETRY_MS))
         .then(() => {

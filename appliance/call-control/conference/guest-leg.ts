@@ -10,7 +10,7 @@ import { isUrgent } from '../calls/model/shown-number.js';
 import { answerSameMedia } from '../media/sdp/answers.js';
 import { withAgreedCodec } from '../media/sdp/codecs.js';
 import { isHold } from '../media/sdp/direction.js';
-import { isAtOtherPort } from '../media/sdp/endpoint.js';
+import { hasMoved, isAtOtherPort } from '../media/sdp/endpoint.js';
 import { isSameKey } from '../media/sdp/srtp.js';
 import type { MediaLeg, MediaPort } from '../ports/media-port.js';
 import type { LegEvent, SignallingPort } from '../ports/signalling-port.js';
@@ -78,7 +78,9 @@ export class GuestLeg implements LegOwner {
   async renew(legId: string, sdp: string, ours: string): Promise<string | undefined> {
     const before = this.#current?.leg.sdp;
     if (before === undefined) return undefined;
-    const answer = answerSameMedia(ours, before, sdp) ?? (await this.#inOrder(() => this.#joinMixer(sdp)));
+    const answer =
+      answerSameMedia(ours, before, sdp) ??
+      (await this.#inOrder(() => this.#joinMixer(sdp, hasMoved(before, sdp))));
     this.#call.apply({ kind: 'guestNegotiated', legId, sdp, isHold: isHold(sdp) });
     return answer;
   }
@@ -129,9 +131,9 @@ export class GuestLeg implements LegOwner {
   }
 
   /** @returns The SDP answer for the guest. */
-  async #joinMixer(sdp: string): Promise<string> {
+  async #joinMixer(sdp: string, isMoved = false): Promise<string> {
     const { media, mixer, onSource } = this.#options;
-    const { source, answer } = await media.joinMixer(this.#media, sdp, mixer);
+    const { source, answer } = await media.joinMixer({ ...this.#media, hasMoved: isMoved }, sdp, mixer);
     this.source = source;
     onSource();
     return answer;

@@ -11,7 +11,15 @@
  */
 import { randomBytes } from 'node:crypto';
 import type { MediaLeg } from '../ports/media-port.js';
-import { hasKey, profileOf, withKeyFor, withoutKeys, withoutKeysOf, withPeerKey } from './sdp/srtp.js';
+import {
+  hasKey,
+  profileOf,
+  withKeyFor,
+  withOtherTag,
+  withoutKeys,
+  withoutKeysOf,
+  withPeerKey,
+} from './sdp/srtp.js';
 
 /** The parties of an offer and its answer. */
 export interface Dialogue {
@@ -44,17 +52,19 @@ export class RtpengineKeys {
 
   /**
    * Gives rtpengine a party's key unless it is known to have it. That disconnects the party from its peer, so an offer
-   * must follow.
+   * must follow. A party that has moved gets a new key, because rtpengine then resets its packet indexes, and would use
+   * them again under the old one.
    * @param isNewSession Whether the session has yet to be created, and so has no key for the party.
    */
   async install(leg: MediaLeg, sdp: string, isNewSession: boolean): Promise<void> {
-    const { mediaCallId, legTag } = leg;
-    if (hasKey(sdp, this.#calls.get(mediaCallId)?.get(legTag)?.theirs ?? '')) return;
+    const { mediaCallId, legTag, hasMoved = false } = leg;
+    if (!hasMoved && hasKey(sdp, this.#calls.get(mediaCallId)?.get(legTag)?.theirs ?? '')) return;
     this.#calls.get(mediaCallId)?.delete(legTag);
     if (profileOf(sdp) === 'rtp') return;
     // The answer to an offer without keys shows the suite and tag that rtpengine already uses for the party.
     const current = isNewSession ? '' : await this.#exchange(leg, withoutKeys(sdp));
-    const answer = await this.#exchange(leg, withKeyFor(sdp, current));
+    const own = withKeyFor(sdp, current);
+    const answer = await this.#exchange(leg, hasMoved ? withOtherTag(own) : own);
     this.#getParty(mediaCallId, legTag).theirs = withKeyFor(sdp, answer);
   }
 

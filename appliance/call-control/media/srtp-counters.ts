@@ -174,7 +174,12 @@ export function checkCounterContinuity(
   const ways = DIRECTIONS.map((way) =>
     ssrcs.map((ssrc) => {
       const [previousIndex, currentIndex] = [indexOf(copied.get(ssrc), way), indexOf(counted.get(ssrc), way)];
-      return checkStream(previousIndex, currentIndex, aheadMax, way === 'out_srtp_index' && received.has(ssrc));
+      return checkStream(
+        previousIndex,
+        currentIndex,
+        aheadMax,
+        way === 'out_srtp_index' && received.has(ssrc),
+      );
     }),
   );
   if (ways.flat().includes('lost')) return 'lost';

@@ -31,6 +31,8 @@ export interface MediaLeg {
   readonly isReplacement?: boolean;
   /** True if the party does not know any port of this media call yet and so cannot have sent packets to it. */
   readonly isPortUnannounced?: boolean;
+  /** True if the party's offer has another address or port than its last SDP. An SRTP party then gets a new key. */
+  readonly hasMoved?: boolean;
 }
 
 export interface LegStatistics {

@@ -110,6 +110,45 @@ spec('audio paths through rtpengine', (it) => {
     },
   );
 
+  for (const isPatientSecure of [false, true])
+    it(
+      `give a new key to an SRTP phone that changes its port while it hears ${isPatientSecure ? 'SRTP' : 'RTP'}, because its packet index starts again`,
+      { deadlineMs: 30_000 },
+      async (t) => {
+        const lab = await MediaLab.open(t);
+        const kind = { codecs: ['PCMA'], alwaysRekeys: false } as const;
+        const patient = await lab.invite(
+          lab.add({ ...kind, name: 'patient', hz: 450, isSecure: isPatientSecure }),
+          PATIENT,
+          0,
+        );
+        patient.call?.apply({ kind: 'queued', queuePosition: queuePositionOf() });
+        lab.add({ ...kind, name: 'seat', hz: 550, isSecure: true });
+        patient.call?.apply({ kind: 'seatOffered', offerId: 'offer', seatId: 'seat' });
+        const seat = await lab.ringsAt('seat');
+        await seat.answer();
+        await waitFor('the call is connected', () => patient.call?.state.name === 'talking');
+        const keyOf = ({ remoteSdp = '' }) => /AES_CM_128_HMAC_SHA1_80 inline:(\S+)/.exec(remoteSdp)?.[1];
+        const patientKey = keyOf(patient);
+        const keys = [keyOf(seat)];
+        for (const change of [{}, { isMoved: true }, { codecs: ['PCMU'], isMoved: true }, {}] as const) {
+          await waitFor('the phone sends its offer', () => seat.change(change));
+          keys.push(keyOf(seat));
+          await waitFor('both parties hear each other', async () => {
+            for (const line of [seat, patient]) line.heard();
+            await lab.clock.sleep(LISTEN_MS);
+            const heard = `${seat.heard()}, ${patient.heard()}`;
+            return heard === '450 Hz, 550 Hz' || notYet(heard);
+          });
+        }
+        assert.equal(
+          keys.map((key) => keys.indexOf(key)),
+          [0, 0, 2, 3, 3],
+        );
+        assert.is(keyOf(patient), patientKey);
+      },
+    );
+
   it('recover after an rtpengine crash, even if it has lost all calls', { deadlineMs: 90_000 }, async (t) => {
     await walk(t, 6, async (lab, step) => {
       if (step % 4 === 1) await lab.relay.restart();

@@ -34,6 +34,12 @@ export function isSameTransport(one: Description, other: Description): boolean {
   );
 }
 
+/** Whether a party's SDP has another address or port than its previous one. */
+export function hasMoved(before: string, now: string): boolean {
+  const [from, to] = [before, now].map(findEndpoint);
+  return from?.address !== to?.address || from?.port !== to?.port;
+}
+
 /** The port of the first audio stream that is not rejected. */
 const AUDIO_PORT = /(?<=^m=audio )[1-9]\d*/m;
 

@@ -98,6 +98,14 @@ export function withPeerKey(sdp: string, peerSdp: string, randomBytes: (length: 
   return editAudio(sdp, (audio) => audio.with({ lines: [...audio.lines, line] }));
 }
 
+/** Gives the one key of an SDP another tag. */
+export function withOtherTag(sdp: string): string {
+  return editAudio(sdp, (audio) => {
+    const [key] = keysOf(audio);
+    return key === undefined ? audio : withOnlyKey(audio, key.tag === '1' ? '2' : '1', key);
+  });
+}
+
 /** Whether `sdp` has a key of `other`, under any tag. */
 export function hasKey(sdp: string, other: string): boolean {
   const otherKeys = new Set(bareKeysOf(other).map(({ text }) => text));

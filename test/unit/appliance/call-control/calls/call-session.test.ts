@@ -584,9 +584,18 @@ spec('call session', (it) => {
     bench.offer = srtpSdp('his');
     await bench.call.renew('c-0', 'm=audio 5000 RTP/SAVP 8', '');
     assert.is(bench.recorded.join(', '), 'renew');
-    bench.offer = srtpSdp('another');
+    Object.assign(bench, { offer: srtpSdp('another'), answer: srtpSdp('theirs') });
     await bench.call.renew('c-0', 'm=audio 6000 RTP/SAVP 8', '');
     assert.is(bench.recorded.slice(1).join(', '), 'renew, re-INVITE');
+  });
+
+  it('rebuilds the media when an SRTP peer answers from another port', async () => {
+    const bench = await connectWithSrtp(srtpSdp('his'));
+    const answer = srtpSdp('theirs').replace('4000', '4002');
+    Object.assign(bench, { ours: srtpSdp('his'), offer: srtpSdp('another'), answer });
+    await bench.call.renew('c-0', 'm=audio 5000 RTP/SAVP 8', '');
+    await bench.clock.advance(100);
+    assert.is(bench.call.state.mediaCallId, 'new');
   });
 
   it('rebuilds the media when the peer does not accept the new key', async () => {
