@@ -16,9 +16,11 @@
  *
  * The number in each entry is keepalived's priority in that state; -254 is the weight that puts it into FAULT.
  *
- * - Other: the partner holds the address, or neither node does. 100.
+ * - Other: the partner holds the address, or neither node does. 100, or 250 as soon as the partner offers it.
  * - Preparing: the partner has offered the address and the local keepalived is ready for it. The address is on the
- *   interface and announced, but VRRP has not moved yet. 100.
+ *   interface and announced, but VRRP has not moved yet. 250, because a stall of either node can make keepalived master
+ *   before the partner has let go. At 100 it would lose the election before it had read the taker's weight, and the
+ *   partner would then give way to a generation that no node serves (docs/adr/0188).
  * - Doubting: keepalived made this node master although the partner is alive and claims the address. Either the partner
  *   releases it within milliseconds, or its advertisements are not arriving. 100, so that a partner whose keepalived
  *   stalled keeps the address when it resumes.
@@ -136,7 +138,7 @@ export const LEAVE_TIMEOUT_MS = 1000;
 
 const WEIGHTS: Readonly<Record<OwnershipStateName, number>> = {
   Other: 0,
-  Preparing: 0,
+  Preparing: 150,
   Doubting: 0,
   Yielding: -254,
   Damping: -254,
@@ -154,9 +156,15 @@ const CUT_OFF_TAKER_WEIGHT = 75;
 
 /** Returns the weight for the track file, which keepalived adds to its base priority of 100. */
 export function decideWeight(state: OwnershipState, partner: OwnershipClaim | undefined): number {
+  if (state.name === 'Other' && isOffered(state, partner)) return WEIGHTS.Preparing;
   if (state.name !== 'Taker') return WEIGHTS[state.name];
   if (!isAbove(state, partner)) return DOUBTFUL_TAKER_WEIGHT;
   return state.cutOffIn === state.generation ? CUT_OFF_TAKER_WEIGHT : WEIGHTS.Taker;
+}
+
+/** Returns whether the partner holds the address in the newest generation, and wants to hand it over. */
+function isOffered({ generation }: OwnershipState, partner: OwnershipClaim | undefined): boolean {
+  return partner?.offer !== undefined && partner.isHeld && partner.generation >= generation;
 }
 
 /** Returns whether the partner is known not to hold the address in the same or a higher generation. */
@@ -275,7 +283,8 @@ function take(context: StepContext, effects: OwnershipEffect[] = []): OwnershipS
   const generation = isOwnAgain ? known : known + 1;
   const { yields, yieldsAnswered, cutOffIn } = state;
   const ownedFrom = isOwnAgain ? state.ownedFrom : generation;
-  const isRequested = state.name === 'Preparing' && view.partner?.isUrgent !== true;
+  const isMoving = state.name === 'Preparing' || isOffered(state, view.partner);
+  const isRequested = isMoving && view.partner?.isUrgent !== true;
   const planned = isRequested ? { isPlanned: true as const } : {};
   const taker = { name: 'Taker', sinceMs: nowMs, holder: identity.own, ...planned } as const;
   return { state: { ...taker, generation, yields, yieldsAnswered, ownedFrom, cutOffIn }, effects };
@@ -378,7 +387,8 @@ function whenOther(context: StepContext): OwnershipStep {
     return view.isMaster ? yieldTo(context, 'Yielding') : to({ ...context, state: adopted }, 'Damping', []);
   if (view.isMaster) {
     const isDoubtful = holdsAtPartner(context) && view.partnerSilentMs <= ALIVE_MS_MAX;
-    return isDoubtful ? to({ ...context, state: adopted }, 'Doubting', []) : take(context);
+    const mustDoubt = isDoubtful && !isOffered(context.state, view.partner);
+    return mustDoubt ? to({ ...context, state: adopted }, 'Doubting', []) : take(context);
   }
   const { partner } = view;
   if (view.canTake && partner?.offer !== undefined && holdsAtPartner(context)) {

@@ -22,6 +22,15 @@ interface Stall {
   readonly atMs: number;
 }
 
+/** The time for which takeovers are damped. */
+interface Episode {
+  readonly sinceMs: number;
+  readonly untilMs: number;
+  readonly longestMs: number;
+  /** A node has stalled again since the stall that moved an address. */
+  readonly isRepeated: boolean;
+}
+
 /** What this node knows of its partner's heartbeat. */
 export interface PartnerSilence {
   /** Without this node's own pauses. */
@@ -42,7 +51,7 @@ export class StallDamper {
   /** This node's recent stalls, oldest first. */
   #stalls: readonly Stall[] = [];
   #pausedAtMs = -Infinity;
-  #episode: { longestMs: number; untilMs: number } | undefined;
+  #episode: Episode | undefined;
   /** Home node IDs of the addresses for which the partner has confirmed this node as the owner. */
   readonly #confirmed = new Set<string>();
   /** When this node took each address without an offer. */
@@ -70,8 +79,10 @@ export class StallDamper {
   /** Follows each step of an address's state machine. */
   onStep(homeNodeId: string, { before, after, partner, isUrgent }: ObservedStep, nowMs: number): void {
     if (after.name === 'Offering' || partner?.offer !== undefined) {
-      // A requested move says that the pair is sound again. An urgent one may itself be caused by the stalls.
-      if (!isUrgent && partner?.isUrgent !== true) this.#episode = undefined;
+      // After a single stall, a requested move says that the pair is sound again. An urgent move may itself be caused by
+      // the stalls.
+      const isRequested = !isUrgent && partner?.isUrgent !== true;
+      if (isRequested && this.#episode?.isRepeated === false) this.#episode = undefined;
       this.#confirmed.delete(homeNodeId);
       this.#takenMs.delete(homeNodeId);
       return;
@@ -118,14 +129,20 @@ export class StallDamper {
   }
 
   #begin(nowMs: number): void {
-    if (this.findPatienceMs(nowMs) === undefined) this.#episode = { longestMs: 0, untilMs: Infinity };
-    this.#prolong(this.#longestStallMs(nowMs), nowMs);
+    if (this.findPatienceMs(nowMs) !== undefined) return;
+    const longestMs = this.#longestStallMs(nowMs);
+    this.#episode = { sinceMs: nowMs, untilMs: nowMs + QUIET_MS, longestMs, isRepeated: false };
   }
 
   #prolong(stallMs: number, nowMs: number): void {
     if (this.#episode === undefined || nowMs >= this.#episode.untilMs) return;
-    const longestMs = Math.max(this.#episode.longestMs, Math.round(stallMs));
-    this.#episode = { longestMs, untilMs: nowMs + QUIET_MS };
+    const { sinceMs, longestMs, isRepeated } = this.#episode;
+    this.#episode = {
+      sinceMs,
+      untilMs: nowMs + QUIET_MS,
+      longestMs: Math.max(longestMs, Math.round(stallMs)),
+      isRepeated: isRepeated || nowMs - stallMs > sinceMs,
+    };
   }
 
   #recentStalls(nowMs: number): readonly Stall[] {

@@ -343,14 +343,16 @@ spec('address ownership on an overloaded host', { deadlineMs: 60_000 }, (it) => 
     assert.ok(other.isMaster);
   });
 
-  it('is fast for the first failure, after five quiet minutes, and after a planned move', (t) => {
+  it('is fast for the first failure, after five quiet minutes, and after the failback from a single stall', (t) => {
     assert.ok(settle(t.rng).measureTakeoverMs() <= FAST_MS, 'at first');
     const quiet = settle(t.rng);
     quiet.starve(MINUTE_MS);
     quiet.run(5 * MINUTE_MS);
     assert.ok(quiet.measureTakeoverMs() <= FAST_MS, 'after five minutes');
     const moved = settle(t.rng);
-    moved.starve(MINUTE_MS);
+    for (const node of moved.nodes) if (node.isMaster) node.frozenUntilMs = moved.nowMs + 400;
+    moved.run(5000);
+    assert.ok(moved.nodes.some(({ state }) => state.name === 'Damping'));
     const owner = moved.nodes.find(({ isMaster }) => isMaster);
     assert.ok(owner !== undefined);
     owner.requestedMoveId = 'failback';

@@ -21,6 +21,7 @@ const BASE_PRIORITY = 100;
 /** Same values as in the node service. */
 const CUT_OFF_MS = 3000;
 const STALL_MEMORY_MS = 5000;
+const LISTEN_MS = 1300;
 /**
  * Maximum number of consecutive polls at which the partner's record may be late. A longer delay is a partition, which
  * is a separate fault.
@@ -57,6 +58,8 @@ export class SimulatedNode {
   damper: StallDamper | undefined;
   /** The time for which this node has been stalled since the partner's last heartbeat. */
   pausedMs = 0;
+  /** Identifies the address to a damper that serves both addresses. */
+  homeNodeId = 'a';
 
   constructor(id: string, partner: string, rank: number) {
     this.id = id;
@@ -111,7 +114,7 @@ export class SimulatedNode {
       isMaster: this.isMaster,
       canTake: nowMs >= this.listensFromMs,
       partner: this.seenPartner,
-      partnerSilentMs: elapsedMs,
+      partnerSilentMs: silence.observedMs,
       isAwaitingPartner: this.damper?.isAwaiting(this.seenPartner, silence, nowMs) === true,
       receivesAdverts: this.receivesAdverts,
       isOnInterface: this.isMaster || this.state.name === 'Preparing',
@@ -122,7 +125,7 @@ export class SimulatedNode {
     const step = nextOwnershipState(this.state, view, { own: this.id, partner: this.partner }, nowMs);
     if (step.state.generation !== this.state.generation) this.changes += 1;
     const observed = { before: this.state, after: step.state, partner: this.seenPartner, isUrgent: false };
-    this.damper?.onStep('a', observed, nowMs);
+    this.damper?.onStep(this.homeNodeId, observed, nowMs);
     this.state = step.state;
     for (const effect of step.effects) if (effect.type === 'endMove') this.requestedMoveId = undefined;
     this.heartbeat += 1;
@@ -146,6 +149,35 @@ export class SimulatedNode {
 
   #isWeakerThan(other: SimulatedNode): boolean {
     return other.priority === this.priority ? other.rank > this.rank : other.priority > this.priority;
+  }
+}
+
+/**
+ * Adds the timing of keepalived that matters when nodes stall: it reads a new weight one step late, it is ready for a
+ * move only some time after it has left FAULT, and after a stall its timer may expire before it reads the waiting
+ * advertisements.
+ */
+export class LaggingNode extends SimulatedNode {
+  readonly #rng: Rng;
+  #priority = BASE_PRIORITY;
+  #ranMs = 0;
+
+  constructor(id: string, partner: string, rank: number, rng: Rng) {
+    super(id, partner, rank);
+    this.#rng = rng;
+  }
+
+  override get priority(): number {
+    return this.#priority;
+  }
+
+  override vrrp(other: SimulatedNode, isLinked: boolean, nowMs: number): void {
+    const isTimerFirst = nowMs - this.#ranMs > DOWN_MS && this.#rng.integer(0, 1) === 0;
+    this.#ranMs = nowMs;
+    super.vrrp(other, isLinked && !isTimerFirst, nowMs);
+    if (this.#priority <= 0) this.lastAdvertMs = nowMs;
+    if (this.#priority <= 0 || this.isMaster) this.listensFromMs = nowMs + LISTEN_MS;
+    this.#priority = super.priority;
   }
 }
 

@@ -56,7 +56,7 @@ const MATRIX: Readonly<Record<OwnershipStateName, readonly string[]>> = {
     'Other Other Taker Taker',
     'Other Other Doubting Doubting',
     'Other Other Doubting Doubting',
-    'Preparing Preparing Doubting Doubting',
+    'Preparing Preparing Taker Taker',
     'Other Other Taker Taker',
   ],
   Preparing: [
@@ -150,7 +150,6 @@ const SILENT_ROWS: Readonly<Partial<Record<OwnershipStateName, Readonly<Record<s
   Other: {
     tie: 'Other Other Taker Taker',
     claims: 'Other Other Taker Taker',
-    offers: 'Preparing Preparing Taker Taker',
   },
   Doubting: {
     tie: 'Other Other Taker Taker',
@@ -259,6 +258,18 @@ spec('ownership-state', (it) => {
     const partner: OwnershipClaim = { generation: 5, holder: 'b', isHeld: false, yields: 0 };
     const taker = step('Doubting', viewOf({ isMaster: true, partner })).state;
     assert.equal([taker.name, taker.generation, taker.holder], ['Taker', 6, 'a']);
+  });
+
+  it("outranks the owner from the moment of its offer, but not for an earlier generation's offer", () => {
+    const offer = PARTNERS['offers']!;
+    const weights = [
+      decideWeight(inState('Other'), offer),
+      decideWeight(inState('Preparing'), offer),
+      decideWeight(inState('Other'), { ...offer, generation: 4 }),
+      decideWeight(inState('Other'), PARTNERS['claims']),
+    ];
+    assert.equal(weights, [150, 150, 0, 0]);
+    assert.is(step('Other', viewOf({ isMaster: true, partner: offer })).state.isPlanned, true);
   });
 
   it("continues from the partner's generation after losing its own state", () => {

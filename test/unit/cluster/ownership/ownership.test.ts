@@ -400,7 +400,7 @@ spec('ownership', (it) => {
     assert.equal([a.state(), a.weight()], ['Other', 0]);
   });
 
-  it('ends damping at a requested move, but not at one that a failed service forces', async (t) => {
+  it('ends the damping of a single stall at a requested move, but not at one that a failed service forces', async (t) => {
     for (const isUrgent of [false, true]) {
       const { a, b, clock } = await settledPair(t);
       let thawsMs = 0;
