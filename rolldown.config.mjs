@@ -60,6 +60,9 @@ const SPLIT = [
   'vault',
 ];
 
+/** It must run before the files that a program shares with its `import()`s, and so needs a file of its own. */
+const START_PROGRESS = { name: 'start-progress', test: /cluster\/base\/start-progress/ };
+
 /** ops/tooling/lab/lab-programs.ts locates them. */
 const LAB_PROGRAMS = [
   'lab-main',
@@ -169,7 +172,7 @@ const programs = Object.entries(PROGRAMS).map(([name, main]) => ({
   output: {
     ...common.output,
     dir: resolve(here, 'artefacts/programs'),
-    codeSplitting: SPLIT.includes(name),
+    codeSplitting: SPLIT.includes(name) && { groups: [START_PROGRESS] },
     chunkFileNames: `${name}.[name].js`,
   },
   plugins: [...(name === 'recorder' ? [udpBatch] : []), ...common.plugins],

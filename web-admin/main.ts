@@ -6,6 +6,7 @@
  * Invariant: no call depends on the panel, and it can start, log users in and show this node without the store or any
  * other node.
  */
+import '#cluster/base/start-progress-first.js';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { Archive, type ArchiveOptions } from '#cluster/archive/archive.js';

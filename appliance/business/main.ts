@@ -5,6 +5,7 @@
  *
  * Invariant: no call waits for this process, and it keeps no data outside the store.
  */
+import '#cluster/base/start-progress-first.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';

@@ -6,6 +6,7 @@
  * Invariant: no call waits for the store, the panel or the partner's call control, and no call ends because this
  * process does. The SIP engine keeps the dialogs and rtpengine keeps the media (docs/developer/continuity.md).
  */
+import '#cluster/base/start-progress-first.js';
 import { readFile } from 'node:fs/promises';
 import process from 'node:process';
 import { RealClock, type Clock } from '#cluster/base/clock.js';

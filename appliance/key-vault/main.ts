@@ -6,6 +6,7 @@
  * `--auto-init` and `--demo-login` are for the lab: they replace the key ceremony and the pinning of approvers.
  * `--test-token` only tests the token with the PIN on standard input, for the console (ops/console/vault-token.ts).
  */
+import '#cluster/base/start-progress-first.js';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { RealClock } from '#cluster/base/clock.js';

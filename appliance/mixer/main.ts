@@ -5,6 +5,7 @@
  *
  * Invariant: caller and agent stay connected without this process. It has no keys, no files and no store access.
  */
+import '#cluster/base/start-progress-first.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';

@@ -5,6 +5,7 @@
  *
  * Invariant: it has no store login and no data key, and talks to nothing but the public contract of the business process.
  */
+import '#cluster/base/start-progress-first.js';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { RealClock } from '#cluster/base/clock.js';

@@ -7,6 +7,7 @@
  * Invariant: plaintext audio leaves this process only for the memory of the partner's recorder, and
  * plaintext transcripts never do.
  */
+import '#cluster/base/start-progress-first.js';
 import { RealClock, type Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { exitOnError } from '#cluster/base/exit-on-error.js';

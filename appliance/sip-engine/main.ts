@@ -4,6 +4,7 @@
  * SIGTERM drains: new calls are rejected and existing calls continue, until a second SIGTERM or `DRAIN_TIMEOUT_MS`. SIGINT
  * exits immediately. SIGHUP reloads the SIP certificate and the digest users.
  */
+import '#cluster/base/start-progress-first.js';
 import { readFileSync } from 'node:fs';
 import process from 'node:process';
 import { RealClock, type Clock } from '#cluster/base/clock.js';

@@ -8,6 +8,7 @@
  *
  * Invariant: no call waits for this process, and neither audio nor text reaches a file or the log.
  */
+import '#cluster/base/start-progress-first.js';
 import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';

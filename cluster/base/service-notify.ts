@@ -15,6 +15,7 @@ import systemdNotify from 'systemd-notify';
 import type { Clock, Timer } from './clock.js';
 import type { Log } from './log.js';
 import { hasSpareDescriptors } from './spare-descriptors.js';
+import { endOwnStart } from './start-progress.js';
 import { WatchdogLine } from './watchdog-line.js';
 
 export interface ServiceNotifyOptions {
@@ -91,6 +92,7 @@ class SystemdServiceNotify implements ServiceNotify {
   }
 
   ready(status = 'ready'): void {
+    endOwnStart();
     this.#send({ ready: true, status: oneLine(status) });
   }
 

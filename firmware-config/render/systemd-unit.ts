@@ -11,9 +11,8 @@ import { nftablesPath } from './nftables.js';
 import { sandboxLines } from './systemd-sandbox.js';
 
 /**
- * A process that has not sent READY=1 by then is killed. This is far more than a busy machine needs, because a process
- * that is killed early starts over and delays the others further (observed: no process on three nodes became ready for
- * minutes).
+ * A process that has not sent READY=1 by then is killed. Our own services extend the deadline while they make progress
+ * (cluster/base/start-progress.ts).
  */
 export const READY_DEADLINE_SECONDS = 60;
 

@@ -8,6 +8,7 @@
  *
  * Invariant: no call depends on this process.
  */
+import '#cluster/base/start-progress-first.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';

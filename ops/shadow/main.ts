@@ -5,6 +5,7 @@
  *
  * Invariant: this process and its children have no network but their own loopback interface, and none of the site's keys.
  */
+import '#cluster/base/start-progress-first.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';

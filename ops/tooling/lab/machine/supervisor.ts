@@ -22,10 +22,7 @@ import {
   type ServiceState,
 } from './service-state.js';
 
-/**
- * A process that has not sent READY=1 by then is killed. The limit is generous, because a process that is killed early
- * starts over and delays the others even more (observed: no process on three nodes became ready for minutes).
- */
+/** A process that has not sent READY=1 by then is killed, unless it has asked for more time. */
 const READY_DEADLINE_MS = 60_000;
 const LOG_TAIL_LINES = 3;
 const PATH = '/usr/sbin:/usr/bin:/sbin:/bin';
@@ -188,6 +185,8 @@ class SupervisedService {
         (message) => {
           if (message['READY'] === '1') this.#becomeReady();
           if (message['WATCHDOG'] === '1') this.#feedWatchdog();
+          const extensionMs = Number(message['EXTEND_TIMEOUT_USEC']) / 1000;
+          if (extensionMs > 0 && this.#readyTimer !== undefined) this.#expectReady(extensionMs);
         },
         this.#options.clock,
       );
@@ -216,16 +215,20 @@ class SupervisedService {
       this.#end(child, signal === null ? `exit status ${String(code)}` : `signal ${signal}`);
     });
     if (this.spec.readiness === 'started') this.#becomeReady();
-    else {
-      this.#readyTimer = this.#options.clock.schedule(READY_DEADLINE_MS, () => {
-        this.handle({ type: 'overdue', how: `no READY=1 within ${String(READY_DEADLINE_MS)} ms` });
-      });
-    }
+    else this.#expectReady(READY_DEADLINE_MS);
     await log.close();
+  }
+
+  #expectReady(withinMs: number): void {
+    this.#readyTimer?.cancel();
+    this.#readyTimer = this.#options.clock.schedule(withinMs, () => {
+      this.handle({ type: 'overdue', how: `no READY=1 and no progress within ${String(withinMs)} ms` });
+    });
   }
 
   #becomeReady(): void {
     this.#readyTimer?.cancel();
+    this.#readyTimer = undefined;
     this.#feedWatchdog();
     this.handle({ type: 'ready' });
   }
@@ -246,6 +249,7 @@ class SupervisedService {
     if (this.spec.needs.includes('privateNetwork') && child.pid !== undefined)
       sendSignal(-child.pid, 'SIGKILL');
     this.#readyTimer?.cancel();
+    this.#readyTimer = undefined;
     this.#watchdogTimer?.cancel();
     void this.#cleanUp().then(() => {
       this.handle({ type: 'exited', how });
