@@ -6,6 +6,7 @@
  * Invariant: a crash of this process moves no address. keepalived keeps its last weights, and the next process recovers
  * from live state, keepalived's buffered notifications and the addresses on the interface.
  */
+import '#cluster/base/start-progress-first.js';
 import { readFileSync } from 'node:fs';
 import { access, readFile, statfs } from 'node:fs/promises';
 import { RealClock, type Clock } from '#cluster/base/clock.js';
@@ -62,6 +63,7 @@ import { ReplicaMonitor } from '#cluster/health/replica-monitor.js';
 import { describeNode, writeNodeReport } from '#cluster/health/node-report.js';
 import { requestRestart } from '#cluster/health/restart-command.js';
 import { FollowerStallDetector } from '#cluster/health/follower-stall.js';
+import { readDelayCounters, StallCauses } from '#cluster/health/stall-causes.js';
 import { RelayStallDetector } from '#cluster/health/stuck-relay.js';
 import { ReplicaGuard } from '#cluster/live-state/retained-replica.js';
 import { RedisConnection, type RedisAccess } from '#cluster/live-state/redis-connection.js';
@@ -424,11 +426,12 @@ interface Monitors {
   readonly siteRole: SiteRoleMonitor | undefined;
   /** Null whenever `ownership` is null. */
   readonly handOver: HandOver | null;
+  readonly stallCauses: StallCauses;
 }
 
 function describe(
   context: NodeContext,
-  { health, voters, replicas, ownership, siteRole, handOver }: Monitors,
+  { health, voters, replicas, ownership, siteRole, handOver, stallCauses }: Monitors,
 ): NodeReport {
   const { own } = context;
   const sole = own.serviceAddress === undefined ? [] : [own.serviceAddress];
@@ -449,7 +452,9 @@ function describe(
         `heartbeat path lost: the partner holds ${address} but its VRRP advertisements are not arriving`,
     );
   const stalls = ownership?.findStalls();
-  const damping = stalls === undefined ? [] : ['takeovers are damped because a node has been stalling'];
+  const cause = stalls?.count === 0 ? undefined : stallCauses.findCause();
+  const damping =
+    (stalls?.patienceMs ?? 0) > 0 ? ['takeovers are damped because a node has been stalling'] : [];
   const alarms = [...(handOver?.alarms ?? []), ...lostPaths, ...damping];
   const daemons = health.last;
   const summary = describeNode(daemons, serviceAddresses, alarms);
@@ -462,7 +467,7 @@ function describe(
     replicas: replicas.last,
     isolatedSinceWallMs: siteRole?.isolatedSinceWallMs ?? null,
     isFenced: siteRole?.siteRole === 'fenced',
-    stalls,
+    stalls: stalls === undefined || cause === undefined ? stalls : { ...stalls, cause },
     ...(lines.length === 0 ? {} : { lines }),
   };
 }
@@ -524,6 +529,8 @@ async function keepReporting(
     failure.observe(monitors.health.last);
     monitors.majority.observe(monitors.health.last);
     monitors.handOver?.check(failure);
+    if (monitors.ownership !== null)
+      monitors.stallCauses.observe(monitors.ownership.stalledMs, readDelayCounters());
     if (relay.observe(monitors.health.last))
       void restartStalled(context, 'rtpengine', 'rtpengine has stalled and its calls have no audio');
     const starved = followers.observe(monitors.replicas.responding).join(', ');
@@ -629,6 +636,7 @@ async function main(): Promise<void> {
     ownership,
     siteRole,
     handOver,
+    stallCauses: new StallCauses(clock),
   };
   const handlers: Handlers<NodeServiceContract> = {
     confirm: () => {

@@ -198,13 +198,23 @@ export interface ReportedVoter {
   readonly isUp: boolean;
 }
 
-/** A node's own stalls in the last five minutes, while takeovers are damped (docs/adr/0084). */
+/**
+ * - stolenCpu: the hypervisor gave the CPU to other machines.
+ * - memory: processes waited for memory.
+ * - busyCpu: other processes of this machine had the CPU.
+ * - paused: the kernel counted no delay, as during a snapshot, or on a hypervisor that does not report stolen time.
+ */
+export const STALL_CAUSES = ['stolenCpu', 'memory', 'busyCpu', 'paused'] as const;
+export type StallCause = (typeof STALL_CAUSES)[number];
+
+/** A node's own stalls in the last five minutes, if they are frequent or takeovers are damped (docs/adr/0084). */
 export interface StallReport {
   /** 0 if only the partner stalls. */
   readonly count: number;
   readonly longestMs: number;
-  /** How long a node may be silent before its address is taken over. */
+  /** How long a node may be silent before its address is taken over. 0 if takeovers are not damped. */
   readonly patienceMs: number;
+  readonly cause?: StallCause;
 }
 
 export interface NodeReport {

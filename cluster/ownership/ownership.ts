@@ -109,7 +109,12 @@ export class Ownership {
     return [...this.#addresses.values()].some((address) => address.isPartnerFull);
   }
 
-  /** Returns undefined unless takeovers are damped. */
+  /** The total length of this process's stalls. */
+  get stalledMs(): number {
+    return this.#damper.stalledMs;
+  }
+
+  /** Returns undefined unless this node stalls often or takeovers are damped. */
   findStalls(): StallReport | undefined {
     return [...this.#addresses.values()][0]?.findStalls();
   }

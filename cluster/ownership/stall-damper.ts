@@ -12,6 +12,8 @@ const PATIENCE_MS = { min: 3000, max: 8000 } as const;
 const STALL_MS_MIN = 100;
 /** Damping ends after this long without a stall of either node. */
 const QUIET_MS = 5 * 60_000;
+/** This many stalls in that time are reported even if none has moved an address, as when a host pauses both nodes. */
+const FREQUENT_STALLS_MIN = 20;
 /** A change of owner this soon after a pause is attributed to it. */
 const CAUSE_MS = 5000;
 /** A partner that confirms a takeover this soon cannot have failed and rebooted. */
@@ -50,6 +52,7 @@ export class StallDamper {
   readonly #own: string;
   /** This node's recent stalls, oldest first. */
   #stalls: readonly Stall[] = [];
+  #stalledMs = 0;
   #pausedAtMs = -Infinity;
   #episode: Episode | undefined;
   /** Home node IDs of the addresses for which the partner has confirmed this node as the owner. */
@@ -62,10 +65,16 @@ export class StallDamper {
     this.#own = own;
   }
 
+  /** The total length of this node's stalls. */
+  get stalledMs(): number {
+    return this.#stalledMs;
+  }
+
   /** Records that this node has not run for some time. */
   onPause(forMs: number, nowMs: number): void {
     if (forMs > ALIVE_MS_MAX) this.#pausedAtMs = nowMs;
     if (forMs < STALL_MS_MIN) return;
+    this.#stalledMs += forMs;
     this.#stalls = [...this.#recentStalls(nowMs), { forMs, atMs: nowMs }];
     this.#prolong(forMs, nowMs);
   }
@@ -115,13 +124,14 @@ export class StallDamper {
   }
 
   /**
-   * Describes this node's stalls while takeovers are damped.
+   * Describes this node's stalls if they are frequent, or while takeovers are damped.
    * @param partner The claim of a partner that is alive.
    */
   findReport(partner: OwnershipClaim | undefined, nowMs: number): StallReport | undefined {
     const patienceMs = this.#sharedPatienceMs(partner, nowMs);
-    if (patienceMs === 0) return undefined;
-    return { count: this.#recentStalls(nowMs).length, longestMs: this.#longestStallMs(nowMs), patienceMs };
+    const count = this.#recentStalls(nowMs).length;
+    if (patienceMs === 0 && count < FREQUENT_STALLS_MIN) return undefined;
+    return { count, longestMs: this.#longestStallMs(nowMs), patienceMs };
   }
 
   #sharedPatienceMs(partner: OwnershipClaim | undefined, nowMs: number): number {

@@ -266,7 +266,15 @@ function planNodeService(site: Site, node: NodeConfig, hasPartner: boolean): Ser
     moreGroups: [ADMIN_USER],
     // Needed to add service addresses to the interface and announce them.
     capabilities: ['net_admin', 'net_raw'],
-    needs: ['nodejs', 'interfaces', 'packets', 'arping', 'otherProcesses', 'sharedFiles'],
+    needs: [
+      'nodejs',
+      'interfaces',
+      'packets',
+      'arping',
+      'otherProcesses',
+      'machineStatistics',
+      'sharedFiles',
+    ],
     niceness: NICENESS.node,
     outOfMemoryScore: OUT_OF_MEMORY.node,
     readiness: 'notify',

@@ -163,14 +163,14 @@ function heartbeatAlarms({ nodeId, serviceAddresses }: SnapshotNode): readonly A
     .map(({ address }) => alarm('heartbeatLost', 'warning', { node: nodeId, address }));
 }
 
-/** Returns an alarm for a node whose stalls have made the pair damp its takeovers (continuity rule 8). */
+/** Returns an alarm for a node that stalls often, or whose stalls have made the pair damp its takeovers (continuity rule 8). */
 function stallAlarms({ nodeId, stalls }: SnapshotNode): readonly Alarm[] {
   if (stalls === undefined || stalls.count === 0) return [];
   const params = {
     node: nodeId,
     count: String(stalls.count),
     longest: (stalls.longestMs / 1000).toFixed(1),
-    seconds: String(Math.round(stalls.patienceMs / 1000)),
+    ...(stalls.cause === undefined ? {} : { stallCause: stalls.cause }),
   };
   return [{ ...alarm('nodeStalling', 'warning', params), alarmId: `nodeStalling ${nodeId}` }];
 }

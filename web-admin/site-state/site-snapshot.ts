@@ -4,6 +4,7 @@
  */
 import Type, { type Static } from 'typebox';
 import { CABLE_STATES } from '#cluster/base/carrier-lines.js';
+import { STALL_CAUSES } from '#cluster/contracts/node-service.js';
 import { frozen, nullable, type Frozen } from '#appliance/business/base/schemas.js';
 
 const id = (description: string) => Type.String({ description });
@@ -85,8 +86,16 @@ const NodeView = Type.Object({
   ),
   stalls: Type.Optional(
     Type.Object(
-      { count: Type.Number(), longestMs: Type.Number(), patienceMs: Type.Number() },
-      { description: "The node's stalls in the last five minutes; present only while takeovers are damped" },
+      {
+        count: Type.Number(),
+        longestMs: Type.Number(),
+        patienceMs: Type.Number(),
+        cause: Type.Optional(Type.Enum([...STALL_CAUSES])),
+      },
+      {
+        description:
+          "The node's stalls in the last five minutes; present only if they are frequent or takeovers are damped",
+      },
     ),
   ),
   isolatedSinceWallMs: orNull(wallMs('When the node became isolated; null if it is not isolated')),

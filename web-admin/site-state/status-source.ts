@@ -3,11 +3,12 @@
  * cannot slow down or stop call handling.
  */
 import { fieldsOf, type Fields } from '#cluster/base/json.js';
-import type {
-  ReplicaStatus,
-  ReportedAddress,
-  ReportedVoter,
-  StallReport,
+import {
+  STALL_CAUSES,
+  type ReplicaStatus,
+  type ReportedAddress,
+  type ReportedVoter,
+  type StallReport,
 } from '#cluster/contracts/node-service.js';
 import { parseLineStatuses, type LineStatus } from '#cluster/base/carrier-lines.js';
 
@@ -106,10 +107,12 @@ function parseReplica(fields: Fields): ReplicaStatus | undefined {
   };
 }
 
-function parseStalls({ count, longestMs, patienceMs }: Fields): { readonly stalls?: StallReport } {
+function parseStalls({ count, longestMs, patienceMs, cause }: Fields): { readonly stalls?: StallReport } {
   const isValid =
     typeof count === 'number' && typeof longestMs === 'number' && typeof patienceMs === 'number';
-  return isValid ? { stalls: { count, longestMs, patienceMs } } : {};
+  if (!isValid) return {};
+  const known = STALL_CAUSES.find((one) => one === cause);
+  return { stalls: { count, longestMs, patienceMs, ...(known === undefined ? {} : { cause: known }) } };
 }
 
 /**

@@ -6,6 +6,7 @@ import process from 'node:process';
 import type { Rng } from '#cluster/base/rng.js';
 import { CallLab } from '#test/support/box/call-lab.js';
 import { LastingCalls } from '#test/support/box/lasting-calls.js';
+import { sumGenerations } from '#test/support/box/stalls.js';
 import {
   clock,
   findHolders,
@@ -21,15 +22,6 @@ const { WARDLINE_STARVE_SECONDS = '600' } = process.env;
 const STARVE_MS = Number(WARDLINE_STARVE_SECONDS) * 1000;
 const { box } = makeTestBox({ isAllDay: true });
 const COMPLAINTS = '01065129315';
-
-/** Each move of an address raises its generation. */
-async function sumGenerations(): Promise<number> {
-  const known = (await Promise.all(SITE_NODES.map((id) => box.ownership(id)))).flat();
-  const highest = SITE_NODES.map((id) =>
-    Math.max(...known.filter(({ homeNodeId }) => homeNodeId === id).map(({ generation }) => generation)),
-  );
-  return highest.reduce((sum, generation) => sum + generation);
-}
 
 /** Lets a node run only in short slices for about three seconds, as a CPU quota does. */
 async function throttle(node: SiteNodeId, rng: Rng): Promise<void> {
@@ -60,9 +52,9 @@ spec('a pair on an overloaded host', { deadlineMs: STARVE_MS + 60_000 }, (it, be
   });
 
   it('has at most two takeovers, loses no call and reports the stalls', async (t) => {
-    const before = await sumGenerations();
+    const before = await sumGenerations(box);
     await Promise.all(SITE_NODES.map((node) => starve(node, t.rng)));
-    const takeovers = (await sumGenerations()) - before;
+    const takeovers = (await sumGenerations(box)) - before;
     const stalls = await Promise.all(SITE_NODES.map(async (id) => (await box.nodeStatus(id)).stalls));
     process.stdout.write(`takeovers: ${String(takeovers)}, stalls: ${JSON.stringify(stalls)}\n`);
     assert.ok(takeovers <= 2, `${String(takeovers)} takeovers`);

@@ -1,12 +1,18 @@
-/** Simulates both service addresses of a pair whose nodes stall, with the product's ownership and damping. */
+/** Simulates both service addresses of a pair whose nodes stall, with the product's ownership, damping and failback. */
 import type { Rng } from '#cluster/base/rng.js';
 import { StallDamper } from '#cluster/ownership/stall-damper.js';
+import {
+  decideFailback,
+  FAILBACK_MINUTES_DEFAULT,
+  NO_FAILBACK,
+} from '#web-admin/features/site/machines/model/decide-failback.js';
 import { LaggingNode, stepPair } from './vrrp-model.js';
 
 export type NodeId = 'a' | 'b';
 export const NODE_IDS = ['a', 'b'] as const;
 
 const STEP_MS = 10;
+const FAILBACK_CHECK_MS = 5000;
 const LINKS = { hears: () => true, isLiveStateLinked: true };
 
 /** A node has raised an address's generation. */
@@ -22,7 +28,9 @@ export class StallingPair {
   readonly takings: Taking[] = [];
   /** While set, each node freezes for 50 to 400 ms after running for a time in this range. */
   stallGapMs: readonly [number, number] | undefined;
+  isFailbackOn = false;
   readonly #rng: Rng;
+  readonly #failbacks = { a: NO_FAILBACK, b: NO_FAILBACK };
   readonly #addresses: Readonly<Record<NodeId, readonly [LaggingNode, LaggingNode]>>;
   readonly #generations = { a: 0, b: 0 };
   readonly #nextStallMs: Partial<Record<NodeId, number>> = {};
@@ -53,6 +61,14 @@ export class StallingPair {
     return NODE_IDS.map((homeNodeId) => this.findHolder(homeNodeId));
   }
 
+  /** The changes of owner. A node that loses its first election takes the address twice, but it moves once. */
+  get moves(): readonly Taking[] {
+    return this.takings.filter(({ homeNodeId, to }, index) => {
+      const before = this.takings.slice(0, index).findLast((one) => one.homeNodeId === homeNodeId);
+      return to !== (before?.to ?? homeNodeId);
+    });
+  }
+
   findHolder(homeNodeId: NodeId): NodeId | undefined {
     return NODE_IDS.find((id) => {
       const { isOn, state } = this.#get(homeNodeId, id);
@@ -61,7 +77,7 @@ export class StallingPair {
   }
 
   isMasterOfBoth(id: NodeId): boolean {
-    return NODE_IDS.every((homeNodeId) => this.#get(homeNodeId, id).state.holder === id);
+    return NODE_IDS.every((homeNodeId) => this.#get(homeNodeId, id).isMaster);
   }
 
   freeze(id: NodeId, forMs: number): void {
@@ -84,12 +100,26 @@ export class StallingPair {
       for (const homeNodeId of NODE_IDS) {
         stepPair(this.#addresses[homeNodeId], LINKS, this.nowMs, this.#rng);
         for (const id of NODE_IDS) this.#noteTaking(homeNodeId, id);
+        if (this.isFailbackOn && this.nowMs % FAILBACK_CHECK_MS === 0) this.#checkFailback(homeNodeId);
       }
     }
   }
 
   #get(homeNodeId: NodeId, id: NodeId): LaggingNode {
     return this.#addresses[homeNodeId][id === 'a' ? 0 : 1];
+  }
+
+  #checkFailback(homeNodeId: NodeId): void {
+    const { state, isDue } = decideFailback(this.#failbacks[homeNodeId], {
+      // A node looks faulty while it is stalled.
+      isReady: this.#addresses[homeNodeId].every((node) => node.runs(this.nowMs)),
+      isAddressHome: this.findHolder(homeNodeId) === homeNodeId,
+      wasTakenOver: this.takings.findLast((one) => one.homeNodeId === homeNodeId)?.isPlanned === false,
+      afterMinutes: FAILBACK_MINUTES_DEFAULT,
+      nowMs: this.nowMs,
+    });
+    this.#failbacks[homeNodeId] = state;
+    if (isDue) this.move(homeNodeId);
   }
 
   #stall(id: NodeId): void {

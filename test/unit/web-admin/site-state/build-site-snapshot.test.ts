@@ -668,14 +668,16 @@ spec('site snapshot', (it) => {
   });
 
   it('names the node that stalls while takeovers are damped, but not its partner', () => {
-    const alarmsOf = (count: number) => {
+    const alarmsOf = (count: number, cause?: string) => {
       const serviceAddresses = [{ address: HELD['a']!, isHeld: true }];
-      const stalls = { count, longestMs: 1540, patienceMs: 3080 };
+      const stalls = { count, longestMs: 1540, patienceMs: 3080, cause };
       const report = parseNodeReport({ serviceAddresses, stalls });
       const node = snapshot('a', { report: { state: 'fresh', reportedAtMs: NOW, report } });
       return siteSnapshot([node, ...ALL.slice(1)]).alarms.map(({ alarmId, params }) => [alarmId, params]);
     };
-    assert.equal(alarmsOf(7), [['nodeStalling a', { node: 'a', count: '7', longest: '1.5', seconds: '3' }]]);
+    const params = { node: 'a', count: '7', longest: '1.5' };
+    assert.equal(alarmsOf(7, 'stolenCpu'), [['nodeStalling a', { ...params, stallCause: 'stolenCpu' }]]);
+    assert.equal(alarmsOf(7), [['nodeStalling a', params]], 'a node of release 1.4');
     assert.equal(alarmsOf(0), []);
   });
 

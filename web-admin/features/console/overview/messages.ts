@@ -243,12 +243,33 @@ export const messages = {
     zh: '通话不受影响。请在节点间网络上放行 VRRP（IP 协议号 112）。',
   },
   'alarm.nodeStalling': {
-    en: 'Node {node} is short of CPU or is being paused (stalls in five minutes: {count}, the longest {longest} s)',
-    zh: '节点 {node} CPU 不足或被暂停（5 分钟内停顿 {count} 次，最长 {longest} 秒）',
+    en: 'Node {node} stalls because {stallCause} (stalls in five minutes: {count}, the longest {longest} s)',
+    zh: '节点 {node} 出现停顿：{stallCause}（5 分钟内停顿 {count} 次，最长 {longest} 秒）',
   },
   'alarm.nodeStalling.next': {
-    en: 'To keep calls from moving back and forth, a failed node is now taken over only after {seconds} s. Reserve CPU for this machine, and stop snapshots, migrations and other heavy work on its host. The alarm clears five minutes after the last stall.',
-    zh: '为避免通话来回切换，节点故障后需 {seconds} 秒才会被接管。请为该主机预留 CPU，并停止宿主机上的快照、迁移等高负载任务。最后一次停顿 5 分钟后告警自动消除。',
+    en: '{stallRemedy} Once a stall has moved an address, a failed node is taken over only after 3 to 8 s, so that calls do not move back and forth. The alarm clears within five minutes of the last stall.',
+    zh: '{stallRemedy}停顿导致切换后，为避免通话来回切换，节点故障需 3 至 8 秒才会被接管。告警在最后一次停顿后 5 分钟内自动消除。',
+  },
+  'stallCause.stolenCpu': { en: 'other virtual machines steal its CPU time', zh: 'CPU 时间被其他虚拟机抢占' },
+  'stallCause.memory': { en: 'it is short of memory', zh: '内存不足' },
+  'stallCause.busyCpu': { en: 'its own CPUs are overloaded', zh: '本机 CPU 过载' },
+  'stallCause.paused': { en: 'the whole machine is being paused', zh: '整机被暂停' },
+  'stallCause.unknown': { en: 'it is short of CPU or is being paused', zh: 'CPU 不足或整机被暂停' },
+  'stallRemedy.stolenCpu': {
+    en: 'Reserve CPU for this machine, or move other machines off its host.',
+    zh: '请为该虚拟机预留 CPU，或迁走宿主机上的其他虚拟机。',
+  },
+  'stallRemedy.memory': {
+    en: 'Give this machine more memory, and turn off memory ballooning.',
+    zh: '请为该主机增加内存，并关闭内存气球回收。',
+  },
+  'stallRemedy.busyCpu': {
+    en: 'Give this machine more CPUs, or stop other work on it.',
+    zh: '请为该主机增加 CPU，或停止其上的其他任务。',
+  },
+  'stallRemedy.paused': {
+    en: 'Stop snapshots and live migrations of this machine, and reserve CPU for it.',
+    zh: '请停止对该虚拟机的快照和在线迁移，并为其预留 CPU。',
   },
   'alarm.clockSkew': {
     en: 'The clocks on nodes {node} and {from} differ by {seconds} s',
@@ -271,8 +292,8 @@ export const messages = {
     zh: '节点 {homeNodeId} 的虚拟IP当前在节点 {holder}，尚未回切',
   },
   'alarm.addressFailedOver.next': {
-    en: 'When node {homeNodeId} is healthy, operations or a system administrator can fail it back under Nodes.',
-    zh: '节点 {homeNodeId} 恢复后，请运维或系统管理员在“站点 → 状态与节点”页执行回切。',
+    en: 'After a failure, it returns by itself once both nodes have been healthy for some minutes, unless automatic failback is off. Operations or a system administrator can also fail it back under Nodes.',
+    zh: '故障切换后，两个节点持续正常数分钟即自动回切（关闭自动回切时除外）。运维或系统管理员也可在“站点 → 状态与节点”页手动回切。',
   },
   'alarm.takenOver': {
     en: 'Service failed over from node {from} to {to} in {seconds} s. Calls preserved: {kept}, dropped: {lost}',

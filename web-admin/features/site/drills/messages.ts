@@ -122,6 +122,10 @@ export const messages = {
     en: 'Stop the instance and delete its data',
     zh: '停止隔离实例并删除其数据',
   },
+  'operationStep.bringAddressesHome': {
+    en: 'Bring the service addresses home',
+    zh: '将虚拟IP回切到归属节点',
+  },
   'operationStep.checkReady': { en: 'Check that all nodes are healthy', zh: '确认所有节点状态正常' },
   'operationStep.moveCallsAway': {
     en: 'Move the calls of node {node} to its partner',
@@ -181,6 +185,13 @@ export const messages = {
   'finding.hasCallRecord': { en: 'CDR stored: {value}', zh: '已写入通话记录：{value}' },
   'finding.decryptedMs': { en: 'Audio with both parties: {value}', zh: '含双方语音的录音：{value}' },
   'finding.drillKey': { en: 'Drill key: {value}', zh: '演练密钥：{value}' },
+  'finding.addressesFailedBack': { en: 'Addresses failed back: {value}', zh: '已回切的虚拟IP：{value} 个' },
+  'finding.waitingForNode': {
+    en: 'Waiting until node {value} can take its address',
+    zh: '正在等待节点 {value} 具备回切条件',
+  },
+  'finding.waitingFaults': { en: 'Not ready: {value}', zh: '未就绪：{value}' },
+  'finding.waitingReason': { en: 'Reason: {value}', zh: '原因：{value}' },
   'finding.callsOnNode': { en: 'Calls on the node: {value}', zh: '该节点当前通话：{value} 路' },
   'finding.panelInstance': { en: 'Panel instance: {value}', zh: '管理面板实例：{value}' },
   'finding.callsMoved': { en: 'Calls moved: {value}', zh: '已切换通话：{value} 路' },

@@ -2,9 +2,10 @@
  * The node-failover drill: moves a node's calls to its partner, restarts its services, and fails back. Every step reads
  * the site's state before it acts, so the drill can be resumed at any point, also after it has restarted its own runner.
  */
+import { isOperatingError, type OperatingError } from '#cluster/base/errors.js';
 import type { RestartableService } from '#firmware-config/schema/restartable.js';
 import type { Findings, Step, StepContext } from '#ops/runner/plan.js';
-import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
+import type { SiteSnapshot, SnapshotAddress, SnapshotTakeover } from '#web-admin/site-state/site-snapshot.js';
 import { assertHealthy, placeSelfTest, retryFor, type DrillSite } from './drill-site.js';
 import { drillErrors } from './errors.js';
 
@@ -20,6 +21,8 @@ const SERVICES: readonly RestartableService[] = [
 ];
 const READY_MS = 10_000;
 const RECOVERY_MS = 90_000;
+/** Enough for a node that is booting. */
+const HOME_MS = 5 * 60_000;
 const STEP_DEADLINE_MS = 120_000;
 /** Moves and restarts are asynchronous. After this time the site's state shows their effect. */
 const SETTLE_MS = 3000;
@@ -45,16 +48,35 @@ class NodeFailover {
     this.#partner = findPartnerId(site.snapshot(), node) ?? '';
   }
 
+  /** Fails back each address that is away from home. While that is not possible, the step shows the reason. */
+  async bringHome({ signal, saveProgress }: StepContext): Promise<Findings> {
+    const { clock, poll } = this.#site;
+    const snapshot = await poll(signal);
+    const away = [this.#node, this.#partner].filter((id) => findAddress(snapshot, id)?.holder !== id);
+    let shown = '';
+    await retryFor(clock, HOME_MS, signal, async () => {
+      for (const id of away)
+        try {
+          assertCanReceive(await poll(signal), id);
+          await this.#tryToPlace(id, id, signal);
+        } catch (error) {
+          if (isOperatingError(error) && error.message !== shown) {
+            shown = error.message;
+            await saveProgress?.({ waitingForNode: id.toUpperCase(), ...describeWait(error) }, '');
+          }
+          throw error;
+        }
+    });
+    return { addressesFailedBack: away.length };
+  }
+
   /** All nodes must be healthy, because the store needs the others for its quorum while this one restarts. */
   checkReady({ signal }: StepContext): Promise<Findings> {
     const { clock, poll, command } = this.#site;
     return retryFor(clock, READY_MS, signal, async () => {
       const snapshot = await poll(signal);
       assertHealthy(snapshot.nodes);
-      for (const id of [this.#node, this.#partner]) assertHolder(snapshot, id, id);
-      const drained = snapshot.nodes.find(({ nodeId, isDraining }) => nodeId === this.#partner && isDraining);
-      if (drained !== undefined)
-        throw drillErrors.DRILL_NODE_UNHEALTHY({ node: this.#partner, parts: 'draining' });
+      assertCanReceive(snapshot, this.#partner);
       const { instanceId } = await command(this.#node, 'admin', 'panelInstance');
       const callsOnNode = snapshot.nodes.find(({ nodeId }) => nodeId === this.#node)?.calls ?? 0;
       return { callsOnNode, panelInstance: instanceId };
@@ -63,39 +85,43 @@ class NodeFailover {
 
   /** Moves the node's address unless it is there already, and returns what the receiving node reports about its calls. */
   async move(direction: 'away' | 'back', { signal }: StepContext): Promise<Findings> {
-    const { clock, poll } = this.#site;
     const to = direction === 'away' ? this.#partner : this.#node;
-    await this.place(to, signal);
-    return retryFor(clock, READY_MS, signal, async () => {
-      const { addresses, takeovers } = await poll(signal);
-      const generation =
-        addresses.find(({ homeNodeId }) => homeNodeId === this.#node)?.generation ?? Infinity;
-      const report = takeovers.find(
-        (one) => one.homeNodeId === this.#node && one.to === to && one.generation >= generation,
-      );
-      if (report === undefined)
-        throw drillErrors.DRILL_NODE_UNHEALTHY({ node: to, parts: 'no takeover report' });
-      return { callsMoved: report.kept, callsLost: report.lost, takeoverMs: report.tookMs };
-    });
+    const { kept, lost, tookMs } = await this.#transfer(this.#node, to, signal);
+    return { callsMoved: kept, callsLost: lost, takeoverMs: tookMs };
   }
 
-  /** Waits until the node's address is on `to`. The node service refuses a move until the receiver is ready. */
-  place(to: string, signal: AbortSignal): Promise<void> {
-    const { clock, poll, command } = this.#site;
-    const from = to === this.#node ? this.#partner : this.#node;
+  /** Waits until an address is on `to`. The node service refuses a move until the receiver is ready. */
+  place(homeNodeId: string, to: string, signal: AbortSignal): Promise<void> {
+    return retryFor(this.#site.clock, RECOVERY_MS, signal, () => this.#tryToPlace(homeNodeId, to, signal));
+  }
+
+  async #tryToPlace(homeNodeId: string, to: string, signal: AbortSignal): Promise<void> {
+    const { poll, command } = this.#site;
+    if (findAddress(await poll(signal), homeNodeId)?.holder === to) return;
+    await command(to === this.#node ? this.#partner : this.#node, 'node', 'move', { homeNodeId });
+    assertHolder(await poll(signal), homeNodeId, to);
+  }
+
+  /** Places an address, and waits until its calls have followed. */
+  async #transfer(homeNodeId: string, to: string, signal: AbortSignal): Promise<SnapshotTakeover> {
+    const { clock, poll } = this.#site;
+    const before = findAddress(await poll(signal), homeNodeId);
+    // The address's own generation may be higher than the report's, because it also rises when its owner retakes it.
+    const oldGeneration = before?.holder === to ? 0 : (before?.generation ?? 0);
     return retryFor(clock, RECOVERY_MS, signal, async () => {
-      const { addresses } = await poll(signal);
-      if (addresses.some(({ homeNodeId, holder }) => homeNodeId === this.#node && holder === to)) return;
-      await command(from, 'node', 'move', { homeNodeId: this.#node });
-      assertHolder(await poll(signal), this.#node, to);
+      await this.#tryToPlace(homeNodeId, to, signal);
+      const [report] = listTakeovers(await poll(signal), homeNodeId);
+      if (report?.to !== to || report.generation <= oldGeneration)
+        throw drillErrors.DRILL_NODE_UNHEALTHY({ node: to, parts: 'no takeover report' });
+      return report;
     });
   }
 
   async restart(service: RestartableService, { signal }: StepContext): Promise<Findings> {
-    await this.#requestRestart(service, signal);
+    const findings = await this.#requestRestart(service, signal);
     await this.#site.clock.sleep(SETTLE_MS, signal);
     await this.#waitUntilHealthy(signal);
-    return {};
+    return findings;
   }
 
   /** If the runner is on this node, it stops here, and finds the new instance when it resumes. */
@@ -104,12 +130,12 @@ class NodeFailover {
     const readInstance = async (): Promise<string> =>
       (await command(this.#node, 'admin', 'panelInstance')).instanceId;
     const old = findings['checkReady']?.['panelInstance'];
-    if ((await retryFor(clock, RECOVERY_MS, signal, readInstance)) === old)
-      await this.#requestRestart('admin', signal);
+    const isOld = (await retryFor(clock, RECOVERY_MS, signal, readInstance)) === old;
+    const moved = isOld ? await this.#requestRestart('admin', signal) : {};
     return retryFor(clock, RECOVERY_MS, signal, async () => {
       const panelInstance = await readInstance();
       if (panelInstance === old) throw drillErrors.DRILL_NODE_UNHEALTHY({ node: this.#node, parts: 'admin' });
-      return { panelInstance };
+      return { ...moved, panelInstance };
     });
   }
 
@@ -119,18 +145,33 @@ class NodeFailover {
     return { hasTwoWayAudio: true };
   }
 
-  /** Never restarts a service of a node that has calls again, or that is needed because another node has failed. */
-  async #requestRestart(service: RestartableService, signal: AbortSignal): Promise<void> {
+  /**
+   * Never restarts a service of a node that has calls, or that is needed because another node has failed. If a stall of
+   * the partner has brought an address to the node, it moves off again first.
+   */
+  async #requestRestart(service: RestartableService, signal: AbortSignal): Promise<Findings> {
     const { clock, poll, command } = this.#site;
+    const pair = [this.#node, this.#partner];
+    const lostByTakeover = new Map<string, number>();
     await retryFor(clock, READY_MS, signal, async () => {
-      const snapshot = await poll(signal);
+      let snapshot = await poll(signal);
       assertHealthy(snapshot.nodes.filter(({ nodeId }) => nodeId !== this.#node));
-      for (const id of [this.#node, this.#partner]) assertHolder(snapshot, id, this.#partner);
+      for (const id of pair) {
+        if (findAddress(snapshot, id)?.holder !== this.#node) continue;
+        await this.#transfer(id, this.#partner, signal);
+        snapshot = await poll(signal);
+        // Each node reports its last takeover of the address: the one that brought it here, and this move.
+        for (const { generation, lost } of listTakeovers(snapshot, id))
+          lostByTakeover.set(`${id} ${String(generation)}`, lost);
+      }
+      for (const id of pair) assertHolder(snapshot, id, this.#partner);
     });
     await command(this.#node, 'node', 'restart', { service }).catch((error: unknown) => {
       // The panel may stop before it has answered. The caller checks whether it has restarted.
       if (service !== 'admin') throw error;
     });
+    const callsLost = lostByTakeover.values().reduce((sum, lost) => sum + lost, 0);
+    return lostByTakeover.size === 0 ? {} : { callsLost };
   }
 
   #waitUntilHealthy(signal: AbortSignal): Promise<void> {
@@ -142,9 +183,34 @@ class NodeFailover {
   }
 }
 
+/** Returns the faults of the home node, or why the node service has refused the move. */
+function describeWait({ message, details: { parts, reason } }: OperatingError): Findings {
+  if (typeof parts === 'string') return { waitingFaults: parts };
+  return { waitingReason: typeof reason === 'string' ? reason : message };
+}
+
+function findAddress({ addresses }: SiteSnapshot, homeNodeId: string): SnapshotAddress | undefined {
+  return addresses.find((one) => one.homeNodeId === homeNodeId);
+}
+
+/** Returns the reported takeovers of an address, the latest first. */
+function listTakeovers({ takeovers }: SiteSnapshot, homeNodeId: string): readonly SnapshotTakeover[] {
+  return takeovers
+    .filter((one) => one.homeNodeId === homeNodeId)
+    .toSorted((one, other) => other.generation - one.generation);
+}
+
+/** @throws DRILL_NODE_UNHEALTHY */
+function assertCanReceive({ nodes }: SiteSnapshot, node: string): void {
+  const found = nodes.filter(({ nodeId }) => nodeId === node);
+  assertHealthy(found);
+  if (found.some(({ isDraining }) => isDraining))
+    throw drillErrors.DRILL_NODE_UNHEALTHY({ node, parts: 'draining' });
+}
+
 /** @throws DRILL_ADDRESS_MISPLACED */
-function assertHolder({ addresses }: SiteSnapshot, homeNodeId: string, node: string): void {
-  const found = addresses.find((one) => one.homeNodeId === homeNodeId);
+function assertHolder(snapshot: SiteSnapshot, homeNodeId: string, node: string): void {
+  const found = findAddress(snapshot, homeNodeId);
   if (found?.holder !== node)
     throw drillErrors.DRILL_ADDRESS_MISPLACED({ address: found?.address ?? '', node });
 }
@@ -160,13 +226,17 @@ export function nodeFailoverSteps(site: DrillSite, node: string): readonly Step[
   const drill = new NodeFailover(site, node);
   const step = (id: string, run: Step['run']): Step => ({ id, deadlineMs: STEP_DEADLINE_MS, run });
   return [
+    {
+      ...step('bringAddressesHome', (context) => drill.bringHome(context)),
+      deadlineMs: HOME_MS + STEP_DEADLINE_MS,
+    },
     step('checkReady', (context) => drill.checkReady(context)),
     {
       ...step(`moveCallsAway:${node}`, (context) => drill.move('away', context)),
       undo: async ({ signal }) => {
         // An interrupted step may have just requested a move or a restart.
         await site.clock.sleep(SETTLE_MS, signal);
-        await drill.place(node, signal);
+        await drill.place(node, node, signal);
       },
     },
     ...SERVICES.map((service) =>

@@ -1,4 +1,7 @@
-/** Automatic failback. Each node's panel watches only that node's address. */
+/**
+ * Automatic failback. Each node's panel watches its partner's address, so that the back-off outlives the reboots of a
+ * partner that keeps failing.
+ */
 import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { strict } from '#appliance/business/base/schemas.js';
@@ -29,7 +32,7 @@ export function setUpFailback({
   operations,
   store,
   clock,
-  peers,
+  commands,
   identity,
   log,
   schedule,
@@ -42,29 +45,27 @@ export function setUpFailback({
     if (partner === undefined) return;
     const pair = snapshot.nodes.filter(({ nodeId }) => nodeId === node || nodeId === partner);
     const isAddressHome = snapshot.addresses.some(
-      ({ homeNodeId, holder }) => homeNodeId === node && holder === node,
+      ({ homeNodeId, holder }) => homeNodeId === partner && holder === partner,
     );
     const isHealthy = pair.every(
-      // A move would end the damping of takeovers.
-      (one) =>
-        findFaults(one).length === 0 && one.stalls === undefined && !(one.nodeId === node && one.isDraining),
+      (one) => findFaults(one).length === 0 && !(one.nodeId === partner && one.isDraining),
     );
     const decided = decideFailback(state, {
       // A drill or a restart moves the address itself.
       isReady: isHealthy && (isAddressHome || (await operations.findUnfinished()).length === 0),
       isAddressHome,
-      wasTakenOver: snapshot.takeovers.find(({ homeNodeId }) => homeNodeId === node)?.isPlanned === false,
+      wasTakenOver: snapshot.takeovers.find(({ homeNodeId }) => homeNodeId === partner)?.isPlanned === false,
       afterMinutes: isAddressHome ? 0 : await readFailbackMinutes(store.toleratingLag()).catch(() => 0),
       nowMs: clock.monotonicMs(),
     });
     state = decided.state;
     if (!decided.isDue) return;
     try {
-      await peers.command(partner, 'node', 'move', { homeNodeId: node });
-      identity.audit('', 'addressFailedBack', node, 'done', { from: partner });
+      await commands.ask('node', 'move', { homeNodeId: partner });
+      identity.audit('', 'addressFailedBack', partner, 'done', { from: node });
     } catch (error) {
       log.warn({ err: error }, 'automatic failback failed');
-      identity.audit('', 'addressFailedBack', node, 'failed', { from: partner });
+      identity.audit('', 'addressFailedBack', partner, 'failed', { from: node });
     }
   };
   schedule({ name: 'failback', cron: '*/5 * * * * *', run: check });

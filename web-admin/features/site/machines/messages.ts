@@ -103,8 +103,8 @@ export const messages = {
   'autoFailback.edit': { en: 'Set automatic failback', zh: '设置自动回切' },
   'autoFailback.minutes': { en: 'Minutes for which the node must be healthy', zh: '节点须持续正常的分钟数' },
   'autoFailback.help': {
-    en: '0 turns it off. Calls continue during a failback. A drained node never fails back, so drain a node that you work on.',
-    zh: '0 表示关闭。回切不中断通话。已暂停接入的节点不会自动回切，维护节点前请先暂停接入。',
+    en: '0 turns it off. Calls continue during a failback. The wait doubles each time the address is lost again within an hour. A drained node never fails back, so drain a node that you work on.',
+    zh: '0 表示关闭。回切不中断通话。虚拟IP在一小时内再次被接管时，等待时间逐次加倍。已暂停接入的节点不会自动回切，维护节点前请先暂停接入。',
   },
   'operationKind.nodeRestart': {
     en: 'Restart of the services of node {node}',

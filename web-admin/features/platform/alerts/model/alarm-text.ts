@@ -27,6 +27,10 @@ export function describeAlarm(
     if (name === 'department') return departmentName(value);
     if (name === 'trunk' || name === 'trunks') return trunkName(directory, value);
     if (name === 'drill' || name === 'approvalCategory') return texts[`${name}.${value}`] ?? value;
+    // A node of an older release reports no cause.
+    if (name === 'stallCause') return texts[`stallCause.${value}`] ?? texts['stallCause.unknown'] ?? '';
+    if (name === 'stallRemedy')
+      return texts[`stallRemedy.${params['stallCause'] ?? ''}`] ?? texts['stallRemedy.stolenCpu'] ?? '';
     const family = LIST_PARAMS.get(name);
     if (family !== undefined)
       return value

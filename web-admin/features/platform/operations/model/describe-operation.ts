@@ -67,6 +67,11 @@ function describeFinding(stepId: string, name: string, raw: Findings[string], te
   else if (typeof raw === 'number' && ['rpoMs', 'rtoMs'].includes(name)) value = describeSeconds(raw, texts);
   else if (typeof raw === 'number' && name.endsWith('Ms')) value = describeElapsed(raw, texts);
   else if (typeof raw === 'string' && /trunks/i.test(name)) value = texts.nameTrunks?.(raw) ?? value;
+  else if (name === 'waitingFaults')
+    value = String(raw)
+      .split(', ')
+      .map((fault) => describeFault(fault, texts))
+      .join(', ');
   else if (name.endsWith('SiteSettings'))
     value = value
       .split(',')

@@ -23,8 +23,13 @@ class Site {
   readonly effects: string[] = [];
   readonly holders: Record<string, string> = { a: 'a', b: 'b' };
   readonly silent = new Set<string>();
+  readonly draining = new Set<string>();
   readonly staleReplicas = new Set<string>();
   lostPerMove = 0;
+  /** The receiver of a move takes the address once more, which call control does not report. */
+  isRetaken = false;
+  /** Why the node service refuses every move. */
+  refusal: string | undefined;
   vaultState = 'unsealed';
   testOutcome = 'ok';
   onEffect: (effect: string) => void = () => undefined;
@@ -62,7 +67,9 @@ class Site {
     return {
       ...EXAMPLE,
       nodes: EXAMPLE.nodes.map((node) =>
-        this.silent.has(node.nodeId) ? { ...node, state: 'silent' } : node,
+        this.silent.has(node.nodeId)
+          ? { ...node, state: 'silent' }
+          : { ...node, isDraining: this.draining.has(node.nodeId) },
       ),
       addresses: EXAMPLE.addresses.map((one) => ({
         ...one,
@@ -78,16 +85,34 @@ class Site {
     this.onEffect(effect);
   }
 
-  #move(from: string, homeNodeId: string): void {
-    const to = from === 'a' ? 'b' : 'a';
-    if (this.holders[homeNodeId] !== from || this.silent.has(to))
-      throw clusterErrors.NODE_MOVE_NOT_POSSIBLE({ address: homeNodeId, reason: 'refused' });
+  /** Each node reports only its last takeover of an address. */
+  takeOver(homeNodeId: string, to: string, lost = 0): void {
+    const from = to === 'a' ? 'b' : 'a';
     this.holders[homeNodeId] = to;
     const generation = (this.#generation += 1);
-    const calls = { kept: 3, lost: this.lostPerMove, tookMs: 40 };
     this.#takeovers = [
-      { ...calls, homeNodeId, address: '', from, to, generation, atWallMs: 0, isPlanned: true },
+      ...this.#takeovers.filter((one) => one.homeNodeId !== homeNodeId || one.to !== to),
+      {
+        kept: 3,
+        lost,
+        tookMs: 40,
+        homeNodeId,
+        address: '',
+        from,
+        to,
+        generation,
+        atWallMs: 0,
+        isPlanned: true,
+      },
     ];
+  }
+
+  #move(from: string, homeNodeId: string): void {
+    const to = from === 'a' ? 'b' : 'a';
+    if (this.holders[homeNodeId] !== from || this.silent.has(to) || this.refusal !== undefined)
+      throw clusterErrors.NODE_MOVE_NOT_POSSIBLE({ address: homeNodeId, reason: this.refusal ?? 'refused' });
+    this.takeOver(homeNodeId, to, this.lostPerMove);
+    if (this.isRetaken) this.#generation += 1;
     this.#note(`${from} move`);
   }
 
@@ -150,7 +175,7 @@ spec('the node-failover drill', (it) => {
       assert.equal(site.effects.slice(1, -1), [...new Set(restartsOf(site))]);
       assert.is(restartsOf(site).length, ALL_RESTARTS);
       assert.equal(site.holders, { a: 'a', b: 'b' });
-      assert.equal(steps[1]?.findings, { callsMoved: 3, callsLost: 0, takeoverMs: 40 });
+      assert.equal(steps[2]?.findings, { callsMoved: 3, callsLost: 0, takeoverMs: 40 });
     });
 
   it('moves the address only twice when the runner is killed after each action', async () => {
@@ -175,13 +200,74 @@ spec('the node-failover drill', (it) => {
     assert.equal(site.effects, []);
   });
 
-  it('restarts nothing more once the node has calls again', async () => {
+  for (const holder of ['a', 'b'])
+    it(`first brings an address home if node ${holder} holds both`, async () => {
+      const site = new Site();
+      site.takeOver(holder === 'a' ? 'b' : 'a', holder);
+      const { state, steps } = await site.run('nodeFailover', { node: 'a' });
+      assert.equal([state, steps[0]?.findings], ['passed', { addressesFailedBack: 1 }]);
+      assert.equal(site.effects.slice(0, 2), [`${holder} move`, 'a move']);
+      assert.equal(site.holders, { a: 'a', b: 'b' });
+    });
+
+  it('waits and says why while an address cannot come home', async () => {
+    const site = new Site();
+    site.takeOver('b', 'a');
+    site.silent.add('b');
+    await (
+      await site.restartRunner()
+    ).start({ kind: 'nodeFailover', params: { node: 'a' }, participants: [] });
+    const shownAfter = async (change: () => unknown): Promise<unknown> => {
+      change();
+      await site.clock.advance(30_000);
+      return site.operations.records.get('drill')?.steps[0]?.findings;
+    };
+    const waiting = { waitingForNode: 'B' };
+    assert.equal(await shownAfter(() => site.draining.add('b')), {
+      ...waiting,
+      waitingFaults: 'not responding',
+    });
+    assert.equal(await shownAfter(() => site.silent.clear()), { ...waiting, waitingFaults: 'draining' });
+    site.refusal = 'its clock is wrong';
+    assert.equal(await shownAfter(() => site.draining.clear()), { ...waiting, waitingReason: site.refusal });
+    assert.equal(site.effects, []);
+    assert.equal(await shownAfter(() => (site.refusal = undefined)), { addressesFailedBack: 1 });
+  });
+
+  it('gives up on a drained node, and leaves its address away', async () => {
+    const site = new Site();
+    site.takeOver('a', 'b');
+    site.draining.add('a');
+    const operation = await site.run('nodeFailover', { node: 'a' });
+    assert.equal([failuresOf(operation), site.effects], [['bringAddressesHome DRILL_NODE_UNHEALTHY'], []]);
+  });
+
+  it('passes if the receiver of a move has to take the address twice', async () => {
+    const site = new Site();
+    site.isRetaken = true;
+    assert.equal(failuresOf(await site.run('nodeFailover', { node: 'a' })), []);
+  });
+
+  for (const lost of [0, 1])
+    it(`moves calls off again that a stall has brought back, and counts the ${String(lost)} that it lost`, async () => {
+      const site = new Site();
+      site.onEffect = (effect) => {
+        if (effect.endsWith('rqlited')) site.takeOver('b', 'a', lost);
+      };
+      const operation = await site.run('nodeFailover', { node: 'a' });
+      assert.equal(failuresOf(operation), lost === 0 ? [] : ['countLostCalls DRILL_CALLS_LOST']);
+      assert.equal(site.effects.slice(3, 6), ['a restart rqlited', 'a move', 'a restart rtpengine']);
+    });
+
+  it('restarts nothing more while the node has calls that cannot move', async () => {
     const site = new Site();
     site.onEffect = (effect) => {
-      if (effect.endsWith('rqlited')) site.holders['b'] = 'a';
+      if (!effect.endsWith('rqlited')) return;
+      site.takeOver('b', 'a');
+      site.refusal = 'not ready';
     };
     const operation = await site.run('nodeFailover', { node: 'a' });
-    assert.equal(failuresOf(operation), ['restartService:a:rtpengine DRILL_ADDRESS_MISPLACED']);
+    assert.is(failuresOf(operation).at(-1), 'restartService:a:rtpengine NODE_MOVE_NOT_POSSIBLE');
     assert.is(restartsOf(site).at(-1), 'a restart rqlited');
   });
 

@@ -69,9 +69,28 @@ spec('the forecast', (it) => {
 
 spec('automatic failback', (it) => {
   const [home, unready] = [{ isAddressHome: true }, { isReady: false }];
+  const fault = [unready, unready];
+  const times = (count: number, view: Partial<FailbackView>): readonly Partial<FailbackView>[] =>
+    Array.from({ length: count }, () => view);
 
-  it('waits for an unbroken healthy period, and for another one after a failed move', () => {
-    assert.equal(dueMinutes([home, unready, {}, {}, unready, {}, {}, {}, {}, {}]), [7, 9]);
+  it('waits for an unbroken healthy period, and for twice as long after a failed move', () => {
+    assert.equal(dueMinutes([home, ...fault, {}, {}, ...fault, ...times(7, {})]), [9, 13]);
+  });
+
+  it('keeps waiting through a fault that passes at once, but does not move during it', () => {
+    assert.equal(dueMinutes([{}, unready, {}]), [2]);
+    assert.equal(dueMinutes([{}, {}, unready, {}]), [3]);
+    assert.equal(dueMinutes([home, unready, ...times(5, {})]), [], "an operator's move stays");
+  });
+
+  it('backs off while the address is lost again within an hour, up to a wait of an hour', () => {
+    const lost = (minutes: number): readonly Partial<FailbackView>[] =>
+      times(minutes + 1, { wasTakenOver: true });
+    const waits = [2, 4, 8, 16, 32, 60, 60];
+    assert.equal(dueMinutes(waits.flatMap((wait) => [...lost(wait), home])), [2, 8, 18, 36, 70, 132, 194]);
+    assert.equal(dueMinutes([...lost(2), ...times(60, home), ...lost(4)]), [2, 67]);
+    assert.equal(dueMinutes([...lost(2), ...times(61, home), ...lost(4)]), [2, 66]);
+    assert.equal(dueMinutes(times(181, { afterMinutes: 90 })), [90, 180]);
   });
 
   it("leaves an operator's move alone, but not a takeover that the node did not notice", () => {
