@@ -72,9 +72,12 @@ export const clusterErrors = defineErrors({
   },
   STORE_TOO_OLD: {
     message: 'the store has schema version {version}, which is older than that of release 1.3',
-    action: 'Install release 1.3, let it start once, and then upgrade. The store was not migrated.',
+    action:
+      'Make a backup from it with "wardline backup convert", and restore that onto an empty store. The store was not changed.',
     retryable: false,
-    page: { zh: '数据库早于 1.3 版。请先安装并启动 1.3 版，然后再升级。数据库未做迁移。' },
+    page: {
+      zh: '数据库早于 1.3 版。请用 wardline backup convert 将其转换为备份，再恢复到空数据库。原数据库未做更改。',
+    },
   },
   STORE_CLOSED: {
     message: 'the store is unavailable because this node is isolated or fenced; the DR site may be active',

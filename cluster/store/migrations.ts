@@ -3,7 +3,7 @@
  * nodes run it at once, one fails there and changes nothing. Any node may therefore migrate at any time, and may retry
  * after a lost response.
  *
- * The first is the baseline, which creates the schema of release 1.3.0 (docs/adr/0146). Never change it or a released
+ * The first is the baseline, which creates the schema of release 1.3.0 (docs/adr/0191). Never change it or a released
  * migration; add one with the next free number to the feature's file in tables/. It must keep whatever the previous
  * release uses, because nodes are upgraded one at a time.
  */
@@ -64,7 +64,7 @@ function isAlreadyApplied(error: unknown): boolean {
  * Returns the schema version at the leader, or 0 if there is none.
  * @throws STORE_UNAVAILABLE, STORE_NO_LEADER, STORE_REFUSED
  */
-async function readVersion(store: StorePort, deadlineMs: number): Promise<number> {
+export async function readVersion(store: StorePort, deadlineMs: number): Promise<number> {
   try {
     const [row] = await queryRows(
       store,
@@ -85,7 +85,7 @@ async function readVersion(store: StorePort, deadlineMs: number): Promise<number
  * @returns The store's schema version, which may be newer than this release knows.
  * @throws STORE_UNAVAILABLE or STORE_NO_LEADER, which can be retried.
  * @throws STORE_REFUSED if a migration is invalid.
- * @throws STORE_TOO_OLD if the store is older than the baseline. Nothing is changed.
+ * @throws STORE_TOO_OLD if the store is older than the baseline. Only a restore opens such a store (ops/backup/earlier).
  */
 export async function applyMigrations(
   store: StorePort,

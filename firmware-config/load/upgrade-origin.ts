@@ -1,4 +1,4 @@
-/** Refuses a machine that a release before 1.3 has configured (docs/adr/0146). */
+/** Refuses a machine that a release before 1.3 has configured (docs/adr/0191). */
 import { findFileText } from '#cluster/base/durable-file.js';
 import { defineErrors } from '#cluster/base/errors.js';
 import { findJson } from '#cluster/base/json.js';
@@ -11,9 +11,9 @@ export const originErrors = defineErrors({
   // The panel of the older release shows only the last 600 characters of this.
   UPGRADE_RELEASE_TOO_OLD: {
     message: 'this machine was configured by a release before 1.3, and upgrades start at 1.3',
-    action: 'Upgrade the site to 1.3 first. Nothing was changed.',
+    action: 'Install the site again, and restore its backup. Nothing was changed.',
     retryable: false,
-    note: '[Upgrade to 1.3 first](administrator/upgrade.md#upgrades-start-at-13).',
+    note: '[Data from an earlier release](administrator/earlier-releases.md).',
   },
 });
 

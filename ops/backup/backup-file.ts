@@ -1,6 +1,7 @@
 /**
  * Writes and opens backup files. A backup is a signed and encrypted OpenPGP message that holds a gzipped tar archive of
  * `manifest.json`, `sealed-rows.json`, `settings.json`, `prompts/<SHA-256>.wav` and `store.sqlite`, in that order.
+ * The manifest says which of them a backup lacks, because an earlier release has made it or it is a converted store.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -16,7 +17,6 @@ import { sha256Of } from '#cluster/base/sha256.js';
 import type { BackupKey } from '#cluster/openpgp/backup.js';
 import { allCasOf } from '#cluster/base/ca-file.js';
 import { downloadDatabase } from '#cluster/store/database-file.js';
-import { applyMigrations } from '#cluster/store/migrations.js';
 import { readLogin } from '#cluster/store/open-store.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
@@ -55,10 +55,11 @@ const MANIFEST = {
   /** The SHA-256 of the cluster CA's certificate. */
   ca: schema.text(64),
   storeBytes: schema.integer(0),
-  sealedBytes: schema.integer(0),
-  /** Without it, release 1.3.0 would restore the rows without checking their proofs. */
+  /** Absent in a backup of release 1.0, and in a converted store. */
+  sealedBytes: schema.optional(schema.integer(0)),
+  /** True unless the store may hold rows from before release 1.2, which have no proof. */
   hasProofs: schema.optional(schema.boolean),
-  /** Absent in a backup of release 1.3. */
+  /** Absent before release 1.4. */
   hasSettings: schema.optional(schema.boolean),
   prompts: schema.array(schema.text(64)),
 };
@@ -71,7 +72,7 @@ export interface OpenedBackup {
   /** A copy with this release's schema, which may be changed. */
   readonly store: StorePort;
   /** The rows that grant authority, as the panel had verified them. The copy's own may be forged. */
-  readonly sealed: readonly RowVersion[];
+  readonly sealed: readonly RowVersion[] | undefined;
   readonly settings: SettingsBackup | undefined;
   readonly calls: number;
   readonly accounts: number;
@@ -118,6 +119,32 @@ async function readCas({ login }: BackupHost): Promise<readonly string[]> {
 }
 
 /**
+ * Adds the manifest to the files in the work folder, and encrypts them.
+ * @param request.members The files between the manifest and `store.sqlite`.
+ * @returns The path of the backup.
+ */
+export async function packBackup(
+  request: {
+    readonly work: string;
+    readonly key: BackupKey;
+    readonly manifest: Omit<Manifest, 'format'>;
+    readonly members: readonly string[];
+  },
+  signal: AbortSignal,
+): Promise<string> {
+  const { work, key, manifest, members } = request;
+  await writeFile(`${work}/manifest.json`, `${JSON.stringify({ format: FORMAT, ...manifest }, null, 2)}\n`);
+  const archive = tar(
+    ['-I', COMPRESSOR, '-cf', '-', '-C', work, 'manifest.json', ...members, 'store.sqlite'],
+    signal,
+  );
+  const file = createWriteStream(`${work}/backup`, { mode: 0o600, flush: true });
+  await pipeline((await loadOpenPgp()).encryptBackup(archive, key), file, { signal });
+  await rm(`${work}/store.sqlite`);
+  return `${work}/backup`;
+}
+
+/**
  * Writes a backup of this node's replica into the work folder.
  * @returns The path of the file.
  * @throws STORE_UNAVAILABLE
@@ -144,8 +171,7 @@ export async function writeBackupFile(
   const sealed = JSON.stringify(await exportSealed(seals));
   await writeFile(`${work}/sealed-rows.json`, sealed, { mode: 0o600 });
   await writeFile(`${work}/settings.json`, JSON.stringify(await siteSettings.read()), { mode: 0o600 });
-  const manifest: Manifest = {
-    format: FORMAT,
+  const manifest = {
     backupId,
     siteId: host.siteId,
     release,
@@ -157,19 +183,15 @@ export async function writeBackupFile(
     hasSettings: true,
     prompts: included,
   };
-  await writeFile(`${work}/manifest.json`, `${JSON.stringify(manifest, null, 2)}\n`);
-  const members = ['manifest.json', 'sealed-rows.json', 'settings.json', 'prompts', 'store.sqlite'];
-  const archive = tar(['-I', COMPRESSOR, '-cf', '-', '-C', work, ...members], signal);
-  const file = createWriteStream(`${work}/backup`, { mode: 0o600, flush: true });
-  await pipeline((await loadOpenPgp()).encryptBackup(archive, key), file, { signal });
-  await rm(`${work}/store.sqlite`);
-  return `${work}/backup`;
+  return packBackup(
+    { work, key, manifest, members: ['sealed-rows.json', 'settings.json', 'prompts'] },
+    signal,
+  );
 }
 
 function parseManifest(json: string, { host, release }: BackupFileOptions): Manifest {
   const value = findJson(json);
   const { format = 0, release: made = '' } = (value ?? {}) as Partial<Manifest>;
-  if (/^1\.[012]\./.test(made)) throw backupErrors.BACKUP_RELEASE_TOO_OLD({ release: made });
   if (format > FORMAT || made.localeCompare(release, 'en', { numeric: true }) > 0)
     throw backupErrors.BACKUP_NEWER_RELEASE({ release: made });
   const manifest = value as Manifest;
@@ -192,8 +214,10 @@ async function checkDatabase(
     Object.values((await store.query([sql], 'weak', QUERY_TIMEOUT_MS))[0] ?? {})[0];
   const verdict = await read('SELECT * FROM pragma_integrity_check');
   if (verdict !== 'ok') throw damaged(`its database is inconsistent: ${String(verdict).slice(0, 200)}`);
+  // The earlier migrations are large, and only needed here.
+  const { migrateCopy } = await import('./earlier/migrate-copy.js');
   // The schema may also be newer than this release's: an upgrade that was rolled back leaves its migrations.
-  await applyMigrations(store, { nowWallMs: clock.wallMs(), deadlineMs: QUERY_TIMEOUT_MS });
+  await migrateCopy(store, { nowWallMs: clock.wallMs(), deadlineMs: QUERY_TIMEOUT_MS });
   return {
     calls: Number(await read('SELECT COUNT(*) FROM calls')),
     accounts: Number(await read('SELECT COUNT(*) FROM accounts')),
@@ -209,8 +233,8 @@ function explain(error: unknown): unknown {
 
 /**
  * Decrypts a backup, verifies its signature and restores it into a temporary store. The caller must close it.
- * @throws BACKUP_DAMAGED, BACKUP_UNKNOWN_KEY, BACKUP_OTHER_SITE, BACKUP_NEWER_RELEASE, BACKUP_RELEASE_TOO_OLD,
- *   BACKUP_DISK_FULL, BACKUP_TRIAL_FAILED
+ * @throws BACKUP_DAMAGED, BACKUP_UNKNOWN_KEY, BACKUP_OTHER_SITE, BACKUP_NEWER_RELEASE, BACKUP_DISK_FULL,
+ *   BACKUP_TRIAL_FAILED
  */
 export async function openBackupFile(
   options: BackupFileOptions,
@@ -255,9 +279,10 @@ export async function openBackupFile(
     trial = await startTrialStore(host, work, clock);
     await trial.load(member('store.sqlite', manifest.storeBytes), signal);
     const counts = await checkDatabase(trial.store, clock);
-    const sealed = JSON.parse(
-      await text(member('sealed-rows.json', manifest.sealedBytes)),
-    ) as readonly RowVersion[];
+    const sealed =
+      manifest.sealedBytes === undefined
+        ? undefined
+        : (JSON.parse(await text(member('sealed-rows.json', manifest.sealedBytes))) as readonly RowVersion[]);
     const settings =
       manifest.hasSettings === true
         ? (JSON.parse(await text(member('settings.json'))) as SettingsBackup)

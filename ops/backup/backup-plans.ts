@@ -21,6 +21,8 @@ import {
 } from './backup-file.js';
 import { assertSpace, digestFile } from './backup-folder.js';
 import type { BackupInfo } from './contract.js';
+import { adoptUnproven } from './earlier/adopt-unproven.js';
+import { adoptUnsealed } from './earlier/adopt-unsealed.js';
 import { backupErrors } from './errors.js';
 import type { Keyring } from './keyring.js';
 import { Restorer } from './restorer.js';
@@ -72,14 +74,16 @@ async function checkStore(
   }
 }
 
-export function findingsOf({ manifest, calls, accounts, settings }: OpenedBackup): Findings {
-  const { backupId, createdWallMs } = manifest;
+export function findingsOf({ manifest, calls, accounts, settings, sealed }: OpenedBackup): Findings {
+  const { backupId, createdWallMs, hasProofs } = manifest;
   return {
     backupId,
     backupWallMs: createdWallMs,
     backupCalls: calls,
     backupAccounts: accounts,
     ...(typeof settings?.encrypted !== 'string' && { backupLacks: 'hostSettings' }),
+    ...(sealed === undefined && { backupUnsealed: 'confirmAccess' }),
+    ...(hasProofs !== true && { backupUnproven: 'confirmConnections' }),
   };
 }
 
@@ -271,12 +275,15 @@ export function restorePlan(services: BackupServices): Plan {
   ): Promise<[Restorer, isStoreLost: boolean]> => {
     const keys = await keyring.list();
     const former = keys.map((key) => key.dataKey).join('\n');
+    const formerKey = former.trim() === '' ? undefined : DataKey.parse(former);
+    const adoption = { dataKey, formerKey, nowWallMs: Math.floor(clock.wallMs()) };
+    if (backup.manifest.hasProofs !== true) await adoptUnproven(backup.store, adoption);
     const restorer = new Restorer({
       backup: backup.store,
-      sealed: backup.sealed,
+      sealed: backup.sealed ?? (await adoptUnsealed(backup.store, services.seals, adoption)),
       seals: services.seals,
       createdWallMs: backup.manifest.createdWallMs,
-      formerKey: former.trim() === '' ? undefined : DataKey.parse(former),
+      formerKey,
       store,
       dataKey,
       clock,

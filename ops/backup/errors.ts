@@ -31,13 +31,16 @@ export const backupErrors = defineErrors({
     retryable: false,
     page: { zh: '该文件属于其他站点。请使用本站点的文件，或以原站点 ID 安装节点。未做任何更改。' },
   },
-  BACKUP_RELEASE_TOO_OLD: {
-    message: 'the backup was made by release {release}, and this release restores backups from 1.3 onwards',
-    action: 'Restore it on an installation of release 1.3, and upgrade that. Nothing was changed.',
+  BACKUP_STORE_UNREADABLE: {
+    message: 'the file is damaged, or not the database of a Wardline store: {problem}',
+    action:
+      'Use db.sqlite of another stopped node, with db.sqlite-wal beside it, or a backup. Nothing was changed.',
     retryable: false,
-    page: {
-      zh: '该备份由 {release} 版生成，本版本只能恢复 1.3 及以后的备份。请安装 1.3 版并在其上恢复，然后升级。未做任何更改。',
-    },
+  },
+  BACKUP_NEWER_STORE: {
+    message: 'the store has schema version {version}, which is of a release newer than the installed one',
+    action: 'Convert it with that release. Nothing was changed.',
+    retryable: false,
   },
   BACKUP_NEWER_RELEASE: {
     message: 'the backup was made by release {release}, which is newer than the installed one',

@@ -10,7 +10,7 @@ export interface SettingsBackup extends EncryptedSettings {
 export interface SettingsBackupPort {
   /** Leaves out what does not answer. */
   read(): Promise<SettingsBackup>;
-  /** Safe to repeat. @param saved Undefined for a backup of release 1.3. */
+  /** Safe to repeat. @param saved Undefined for a backup from before release 1.4. */
   restore(saved: SettingsBackup | undefined, isStoreLost: boolean): Promise<Findings>;
   /** Resolves once this machine has tried to apply the restored settings. That may restart the panel. */
   untilApplied(signal: AbortSignal): Promise<void>;

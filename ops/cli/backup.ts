@@ -1,13 +1,15 @@
-/** `wardline backup` and `wardline restore`, which go through the panel on this node. */
+/** `wardline backup` and `wardline restore`. Except for `convert`, they go through the panel on this node. */
 import { randomUUID } from 'node:crypto';
 import { createReadStream, existsSync } from 'node:fs';
 import { rename, rm, writeFile } from 'node:fs/promises';
 import type { Command } from 'commander';
+import { RealClock } from '#cluster/base/clock.js';
 import { digestFile, ID_PATTERN } from '../backup/backup-folder.js';
 import { CHUNK_BYTES, type BackupContract, type ListedBackup } from '../backup/contract.js';
 import { backupErrors } from '../backup/errors.js';
+import { readRelease } from '../membership/installed.js';
 import { addRebuildCommands } from './rebuild.js';
-import { addKitCommands, addKitOptions, importKit, type KitOptions } from './recovery-kit.js';
+import { addKitCommands, addKitOptions, importKit, readKit, type KitOptions } from './recovery-kit.js';
 import {
   addPanelCommand,
   addWitnessedOverrideOptions,
@@ -71,6 +73,22 @@ async function download(wanted: string, options: PanelOptions & { readonly out?:
   printResult(options, { ...backup, file }, [`Saved ${file}.`]);
 }
 
+async function convert(
+  database: string,
+  options: KitOptions & { readonly kit: string; readonly out: string; readonly json?: true },
+): Promise<void> {
+  const { out } = options;
+  const { convertStore } = await import('../backup/earlier/convert-store.js');
+  const backupId = await convertStore({
+    database,
+    out,
+    kit: await readKit(options.kit, options),
+    release: (await readRelease()).version,
+    nowWallMs: new RealClock().wallMs(),
+  });
+  printResult(options, { backupId, file: out }, [`Saved ${out}. Restore it with the same kit.`]);
+}
+
 /** Imports the kit, if there is one, and uploads the source if it is a file. */
 async function prepareSource(
   source: string,
@@ -124,6 +142,15 @@ export function addBackupCommands(program: Command): void {
     const { operationId } = await panelClient<BackupContract>(options)('startBackupCheck', request);
     await followOperation(operationId, options);
   });
+  addKitOptions(
+    group
+      .command('convert <db.sqlite>')
+      .description("make a backup from a stopped node's store, of any release"),
+  )
+    .requiredOption('--kit <file>', "the recovery kit of the store's site")
+    .requiredOption('--out <file>', 'where to write the backup; its name should end in .gpg')
+    .option('--json', 'print the result as JSON')
+    .action(convert);
   addKitCommands(group);
   addRebuildCommands(program, group);
   const restore = addSourceCommand(

@@ -46,7 +46,7 @@ async function readPassphrase({ passphraseFile }: KitOptions, isNew = false): Pr
   return (await readFile(passphraseFile, 'utf8')).replace(/\r?\n$/, '');
 }
 
-async function readKit(file: string, options: KitOptions): Promise<KitFiles> {
+export async function readKit(file: string, options: KitOptions): Promise<KitFiles> {
   return openKit(await readFile(file, 'utf8'), await readPassphrase(options));
 }
 

@@ -26,7 +26,7 @@ export const CONFIG_FIELD = 'config_versions.json';
 /** A call must not depend on a proof, so call control's kinds have none. */
 export const CALL_KINDS: readonly string[] = ['routing', 'staff', 'settings', 'devices', 'flows', 'prompts'];
 /** These hold no secret, and are stored in clear. An SQL statement may read them. */
-const CLEAR_KINDS = new Set(['chat', 'contact-limit', 'follow-up']);
+export const CLEAR_KINDS: ReadonlySet<string> = new Set(['chat', 'contact-limit', 'follow-up']);
 
 const digestOf = (kind: string, json: string): string => sha256Of(JSON.stringify([kind, json]));
 

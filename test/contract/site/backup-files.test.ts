@@ -1,6 +1,5 @@
 /** Backup files and the recovery kit against real rqlited, gpg and tar: what is refused, and what a restore changes. */
 import { randomUUID } from 'node:crypto';
-import { createReadStream } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
@@ -17,7 +16,6 @@ import { findSettings, ProvenSettings } from '#cluster/store/config/proven-setti
 import { isProven } from '#cluster/store/proofs.js';
 import { Store } from '#cluster/store/store.js';
 import { backupCheckPlan, backupPlan, restorePlan, type BackupServices } from '#ops/backup/backup-plans.js';
-import { writeBackupFile } from '#ops/backup/backup-file.js';
 import { kitKeysOf, openKit, encryptKit } from '#ops/backup/recovery-kit.js';
 import { assertRejects } from '#test/support/assert.js';
 import { openBackupNode, runPlan } from '#test/support/backup/backup-node.js';
@@ -243,20 +241,6 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
       (await node.copies.list()).map(({ origin }) => origin),
       ['safety', 'manual'],
     );
-  });
-
-  it('refuses a backup of a release before 1.3 before it changes anything, and says where to restore it', async (t) => {
-    const key = await node.keyring.getOwn();
-    await write(node, "INSERT INTO drill_schedules VALUES ('only in the backup', '{}', 0)");
-    const request = { backupId, createdWallMs: Date.now(), key, work: makeFolder(t) };
-    const written = await writeBackupFile({ ...node, release: '1.2.0+20261231000000' }, request, t.signal);
-    const isAdded = "drill_schedules WHERE kind = 'only in the backup'";
-    await write(node, `DELETE FROM ${isAdded}`);
-    await assertRejects(
-      runPlan(restorePlan(node), await upload(node, await buffer(createReadStream(written)))),
-      /made by release 1\.2\.0\S+, and this release restores backups from 1\.3 onwards/,
-    );
-    assert.equal(await read(node, `SELECT COUNT(*) FROM ${isAdded}`), [0]);
   });
 
   it('restores onto an empty store with another data key, twice, and pauses the expiry of recordings', async (t) => {

@@ -9,6 +9,7 @@ import { applyMigrations } from '#cluster/store/migrations.js';
 import { readLogin } from '#cluster/store/open-store.js';
 import { RqliteClient } from '#cluster/store/rqlite-client.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { getNode } from '#firmware-config/derive/site-nodes.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
@@ -50,8 +51,18 @@ export function openCopies({
   });
 }
 
+export interface BackupNodeOptions {
+  /** The contents of the key files. Default: new keys. */
+  readonly dataKey?: string;
+  readonly sealKey?: string;
+  /** Fills the empty store before it is migrated. */
+  readonly seed?: (store: StorePort) => Promise<void>;
+  readonly release?: string;
+}
+
 export async function openBackupNode(
   t: TestContext,
+  options: BackupNodeOptions = {},
 ): Promise<BackupServices & { readonly dataKey: DataKey }> {
   const root = makeFolder(t);
   const site = parseSite(exampleSite());
@@ -59,7 +70,7 @@ export async function openBackupNode(
   // The checkout's path may have spaces, which a node's config does not allow.
   await symlink(RQLITED, paths.rqlited);
   const node = parseNode({ version: 1, nodeId: 'a', paths });
-  const keyText = createDataKeyFile();
+  const { dataKey: keyText = createDataKeyFile(), sealKey, release = '1.9.0' } = options;
   const ca = createClusterCa(site.siteId);
   await writeRendered([
     ...renderPki({
@@ -81,12 +92,16 @@ export async function openBackupNode(
   const access = { serverName: replica.serverName, readCredentials: () => readLogin(host.login) };
   const store = new RqliteClient({ ...replica, access, clock });
   await waitFor('rqlited is ready', () => store.isReady(1000), { deadlineMs: 30_000, intervalMs: 100 });
+  await options.seed?.(store);
   await applyMigrations(store, {
     nowWallMs: clock.wallMs(),
     deadlineMs: 10_000,
   });
   const dataKey = DataKey.parse(keyText);
-  const seals = createSeals(store, { dataKey, key: await SealKey.read(sealKeyFile(node)) });
+  const seals = createSeals(store, {
+    dataKey,
+    key: sealKey === undefined ? await SealKey.read(sealKeyFile(node)) : new SealKey(sealKey),
+  });
   const folder = new BackupFolder(host.folder, 'a');
   const copies = openCopies({ host, folder, clock });
   return {
@@ -105,7 +120,7 @@ export async function openBackupNode(
       restore: async () => ({}),
       untilApplied: async () => undefined,
     },
-    release: '1.9.0',
+    release,
     zone: 'UTC',
     cachedAccounts: () => [],
     readConfig: async (kind) => {

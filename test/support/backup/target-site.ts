@@ -7,6 +7,7 @@ import type { VaultStatus } from '#cluster/contracts/key-vault.js';
 import type { DataKey } from '#cluster/store/data-key.js';
 import { Store } from '#cluster/store/store.js';
 import { backupPlan } from '#ops/backup/backup-plans.js';
+import type { KitFiles } from '#ops/backup/contract.js';
 import type { Retention } from '#ops/backup/decide-kept.js';
 import { kitKeysOf } from '#ops/backup/recovery-kit.js';
 import { continueHistory } from '#ops/backup/target/history.js';
@@ -18,17 +19,26 @@ import { findProgress, type HistoryStatus, type TargetStatus } from '#ops/backup
 import { TargetSync } from '#ops/backup/target/target-sync.js';
 import { archiveForBackup } from '#web-admin/features/platform/archive/backup-files.js';
 import { connector } from '../loopback-connector.js';
-import { ArchiveSite, type TestPart as ArchivedPart } from '../recording/archive-site.js';
+import { withRetiredCas } from '../pki/test-credentials.js';
+import { ArchiveSite, issue, type TestPart as ArchivedPart } from '../recording/archive-site.js';
 import { assert, type TestContext } from '../spec.js';
 import { ArchiveNodes } from '../store/archive-nodes.js';
 import type { TestVault } from '../vault/test-vault.js';
 import { DAY_MS, VaultScene, type TestPart } from '../vault/vault-scene.js';
-import { openBackupNode, openCopies, runPlan } from './backup-node.js';
+import { openBackupNode, openCopies, runPlan, type BackupNodeOptions } from './backup-node.js';
 
 export const CUSTODIANS = ['Li', 'Wang'];
 
 export interface Recording extends TestPart {
   readonly stored: ArchivedPart;
+}
+
+interface TargetSiteOptions extends BackupNodeOptions {
+  /** The vault has had no ceremony. */
+  readonly isBare?: boolean;
+  readonly scene?: VaultScene | undefined;
+  /** The CAs of the site that this one replaces. */
+  readonly retiredCas?: string;
 }
 
 class JumpingClock extends RealClock {
@@ -92,13 +102,28 @@ export class TargetSite {
   #sync!: TargetSync;
 
   /** @param lost Makes this the bare site that replaces a lost one: its vault has had no ceremony. */
-  static async open(t: TestContext, location: TargetLocation, lost?: TargetSite): Promise<TargetSite> {
+  static open(t: TestContext, location: TargetLocation, lost?: TargetSite): Promise<TargetSite> {
+    return TargetSite.openWith(t, location, { isBare: lost !== undefined, scene: lost?.scene });
+  }
+
+  static async openWith(
+    t: TestContext,
+    location: TargetLocation,
+    options: TargetSiteOptions,
+  ): Promise<TargetSite> {
+    const { isBare = false, scene = new VaultScene(), retiredCas = '' } = options;
     const site = new TargetSite();
-    const node = await openBackupNode(t);
-    site.scene = lost?.scene ?? new VaultScene();
-    site.vault = await site.scene.startVault(t, { isAutoInit: lost === undefined });
-    site.archives = await ArchiveSite.open(t, ['a', 'b'], node.store);
-    site.records = new ArchiveNodes(t, node.store, ['a'], { dataKey: node.dataKey });
+    const node = await openBackupNode(t, options);
+    site.scene = scene;
+    site.vault = await scene.startVault(t, {
+      isAutoInit: !isBare,
+      issue: withRetiredCas(scene.issue, retiredCas),
+    });
+    site.archives = await ArchiveSite.open(t, ['a', 'b'], node.store, withRetiredCas(issue, retiredCas));
+    site.records = new ArchiveNodes(t, node.store, ['a'], {
+      dataKey: node.dataKey,
+      getCredentials: async () => withRetiredCas(site.records.issue, retiredCas)('admin.a'),
+    });
     const archive = site.records.node('a');
     site.services = {
       ...node,
@@ -161,13 +186,18 @@ export class TargetSite {
 
   /** Does what the administrator and the custodians do, with nothing but the lost site's kit, code and PIN. */
   async rebuild(lost: TargetSite, backupId: string): Promise<HistoryStatus> {
-    await this.services.keyring.importKit(kitKeysOf(await lost.services.keyring.readKitFiles()));
+    this.files.rows = lost.files.rows;
+    return this.rebuildFrom(await lost.services.keyring.readKitFiles(), lost.vault.folder, backupId);
+  }
+
+  /** @param vaultFolder Has the lost vault's recovery code and PIN. */
+  async rebuildFrom(kit: KitFiles, vaultFolder: string, backupId: string): Promise<HistoryStatus> {
+    await this.services.keyring.importKit(kitKeysOf(kit));
     const findings = await runPlan(rebuildPlan(this.services), { backupId });
     assert.equal(findings['offerKeys'], { waitingVaults: 'V' });
-    const code = await readFile(`${lost.vault.folder}/recovery-code`, 'utf8');
+    const code = await readFile(`${vaultFolder}/recovery-code`, 'utf8');
     await this.vault.console('restore', { custodians: CUSTODIANS, code, isGivingUpKeys: false });
-    await this.vault.console('unseal', { pin: await readFile(`${lost.vault.folder}/pin`, 'utf8') });
-    this.files.rows = lost.files.rows;
+    await this.vault.console('unseal', { pin: await readFile(`${vaultFolder}/pin`, 'utf8') });
     return this.restoreHistory();
   }
 

@@ -108,8 +108,8 @@ export class ArchiveNode {
     this.#site = site;
     this.id = id;
     this.folder = folder;
-    this.credentials = issue(`recorder.${id}`);
-    this.ask = site.clientOf(issue(`admin.${id}`), id);
+    this.credentials = site.issue(`recorder.${id}`);
+    this.ask = site.clientOf(site.issue(`admin.${id}`), id);
   }
 
   async start(): Promise<void> {
@@ -233,10 +233,17 @@ export class ArchiveSite {
   readonly nodes: readonly ArchiveNode[];
   readonly store: StorePort;
   readonly nextId: () => string;
+  readonly issue: (name: string) => Credentials;
   readonly #ports: ReadonlyMap<string, number>;
 
-  private constructor(t: TestContext, ports: ReadonlyMap<string, number>, store: StorePort) {
+  private constructor(
+    t: TestContext,
+    ports: ReadonlyMap<string, number>,
+    store: StorePort,
+    issuer: ArchiveSite['issue'],
+  ) {
     const folder = makeFolder(t);
+    this.issue = issuer;
     this.#ports = ports;
     this.store = store;
     this.nextId = createIdSource({ node: 'a', clock: this.clock, rng: t.rng });
@@ -244,9 +251,19 @@ export class ArchiveSite {
     t.defer(() => Promise.all(this.nodes.map((node) => node.stop())));
   }
 
-  static async open(t: TestContext, nodeIds: readonly string[], store = NO_STORE): Promise<ArchiveSite> {
+  static async open(
+    t: TestContext,
+    nodeIds: readonly string[],
+    store = NO_STORE,
+    issuer: ArchiveSite['issue'] = issue,
+  ): Promise<ArchiveSite> {
     const firstPort = await findFreePortRange(nodeIds.length);
-    const site = new ArchiveSite(t, new Map(nodeIds.map((id, index) => [id, firstPort + index])), store);
+    const site = new ArchiveSite(
+      t,
+      new Map(nodeIds.map((id, index) => [id, firstPort + index])),
+      store,
+      issuer,
+    );
     await Promise.all(site.nodes.map((node) => node.start()));
     return site;
   }

@@ -88,11 +88,11 @@ export class ArchiveNodes {
   readonly clock = new TravellingClock();
   /** The nodes that the others cannot reach, and whose jobs do not run. */
   readonly down = new Set<string>();
+  readonly issue = createTestCa();
   readonly #store: StorePort;
   readonly #changes: Partial<ArchiveOptions>;
   readonly #folders = new Map<string, string>();
   readonly #archives = new Map<string, Archive>();
-  readonly #issue = createTestCa();
 
   constructor(
     t: Pick<TestContext, 'defer'>,
@@ -124,7 +124,7 @@ export class ArchiveNodes {
 
   /** Starts a node's panel again, which forgets all that is not on its disk. */
   restart(id: string, changes: Partial<ArchiveOptions> = {}): Archive {
-    const credentials = this.#issue(`admin.${id}`);
+    const credentials = this.issue(`admin.${id}`);
     const reach = async (nodeId: string): Promise<Archive['copies']> => {
       if (this.down.has(nodeId))
         throw pkiErrors.PKI_PEER_UNREACHABLE({ peer: nodeId, address: '', problem: 'down' });

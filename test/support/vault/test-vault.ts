@@ -1,10 +1,10 @@
 /** A real key vault in the test's process, with its own SoftHSM2 token, served over mTLS on loopback. */
 import { once } from 'node:events';
-import { copyFileSync, mkdtempSync, readFileSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdtempSync, readFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import type { VaultEvent } from '#appliance/key-vault/journal/events.js';
-import { SOFT_HSM_MODULE, softHsmConfigFile } from '#appliance/key-vault/token/soft-hsm.js';
+import { prepareSoftHsm, SOFT_HSM_MODULE, softHsmConfigFile } from '#appliance/key-vault/token/soft-hsm.js';
 import { createVault, type Vault, type VaultOptions } from '#appliance/key-vault/vault.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';
@@ -23,6 +23,8 @@ export const TEST_SITE_ID = 'test';
 export interface TestVaultOptions extends Partial<VaultOptions> {
   /** From `createTestCa`. */
   readonly issue: (name: string) => Credentials;
+  /** The folder of an earlier vault, whose token and journal this one starts with. It lacks the config, which names its path. */
+  readonly copyOf?: string;
 }
 
 export interface TestVault {
@@ -73,6 +75,10 @@ export async function startTestVault(
 ): Promise<TestVault> {
   const { issue, vaultId = 'v' } = options;
   const folder = mkdtempSync(`${tmpdir()}/wardline-vault-`);
+  if (options.copyOf !== undefined) {
+    cpSync(options.copyOf, folder, { recursive: true });
+    prepareSoftHsm(folder);
+  }
   // A PKCS#11 module has one configuration per process, so each vault loads its own copy.
   const module = `${folder}/softhsm.so`;
   copyFileSync(SOFT_HSM_MODULE, module);

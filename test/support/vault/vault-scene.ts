@@ -86,9 +86,13 @@ export class VaultScene {
     options: Partial<TestVaultOptions> = {},
   ): Promise<TestVault> {
     const vault = await startTestVault(t, { issue: this.issue, clock: this.clock, ...options });
+    await this.enrol(vault);
+    return vault;
+  }
+
+  async enrol(vault: TestVault): Promise<void> {
     for (const { credential } of [this.alice, this.bob])
       await vault.panel('enrolApprover', { credential, endorsements: [] });
-    return vault;
   }
 
   async record(
@@ -153,7 +157,7 @@ export class VaultScene {
   /** Obtains a grant, and checks that the released keys decrypt the part. */
   async assertPlays(
     vault: TestVault,
-    { segments }: TestPart,
+    { segments }: Pick<TestPart, 'segments'>,
     keyPacket: KeyPacket,
     changes: RequestChanges = {},
   ): Promise<void> {

@@ -48,11 +48,11 @@ spec('the fixed SQL statements', { deadlineMs: 60_000 }, (it) => {
     t.defer(() => {
       database.close();
     });
-    // The store qualification has tables of its own, and the HIS's database another dialect.
+    // The store qualification has tables of its own, the HIS's database another dialect, and an earlier release its own schema.
     const statements = [...readProjectFiles()]
       .filter(
         ([path, text]) =>
-          /^(?!test\/|ops\/qualify\/|.*\/his\/reference\/|.*\/mapped\/sql\/|.*\/his\/model\/form-values|.*\/ui\/).*[.]ts$/.test(
+          /^(?!test\/|ops\/qualify\/|ops\/backup\/earlier\/migrations\/|.*\/his\/reference\/|.*\/mapped\/sql\/|.*\/his\/model\/form-values|.*\/ui\/).*[.]ts$/.test(
             path,
           ) && MENTIONS_SQL.test(text),
       )

@@ -116,6 +116,19 @@ export const messages = {
     en: 'host name, certificates, hospital login, syslog, SNMP and S3 tier',
     zh: '主机名、证书、医院账号登录、Syslog、SNMP 和 S3 设置',
   },
+  'finding.backupUnsealed': { en: 'This backup has no seals: {value}', zh: '此备份未加封：{value}' },
+  'findingValue.confirmAccess': {
+    en: 'after the restore, confirm its accounts, and set up approval keys, voicemail grants, sharing partners, alert channels and schedules again',
+    zh: '恢复后须重新确认账号，并重新设置审批密钥、留言授权、共享机构、通知渠道和各项计划',
+  },
+  'finding.backupUnproven': {
+    en: 'This backup is from before release 1.2: {value}',
+    zh: '此备份早于 1.2 版：{value}',
+  },
+  'findingValue.confirmConnections': {
+    en: 'SMS, HIS interfaces, web chat and scheduled reports are off after the restore; check their addresses and switch them on',
+    zh: '恢复后短信、HIS 接口、网页咨询和定时报表均处于停用状态，请核对地址后重新启用',
+  },
   'finding.restoredSiteSettings': { en: 'As in the backup: {value}', zh: '已与备份一致：{value}' },
   'finding.keptSiteSettings': {
     en: 'Changed since the backup, and kept: {value}',
