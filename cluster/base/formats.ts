@@ -36,13 +36,32 @@ export function durationText(ms: number): string {
     : `${String(minutes)}:${two(seconds % 60)}`;
 }
 
-/**
- * Formats a measured time, such as that of a failover: `0.1 s` or `12.35 s`, and from one minute on like `durationText`.
- * @param withUnit Adds the word for seconds in the reader's language.
- */
-export function elapsedText(ms: number, withUnit: (count: string) => string): string {
+/** Adds the word for a unit in the reader's language. */
+type WithUnit = (unit: 'days' | 'hours' | 'minutes' | 'seconds', count: string) => string;
+
+/** Formats a lag or an age in its two largest units, `22 min 51 s`, because `22:51` reads as a time of day. */
+export function spanText(ms: number, withUnit: WithUnit): string {
+  const seconds = Math.max(0, Math.floor(ms / 1000));
+  const parts = [
+    ['days', Math.floor(seconds / 86_400)],
+    ['hours', Math.floor(seconds / 3600) % 24],
+    ['minutes', Math.floor(seconds / 60) % 60],
+    ['seconds', seconds % 60],
+  ] as const;
+  // "1 days" would be wrong, so the first two days are counted in hours.
+  const units = seconds < 2 * 86_400 ? [['hours', Math.floor(seconds / 3600)] as const, parts[2], parts[3]] : parts;
+  const first = units.findIndex(([, count]) => count > 0);
+  if (first < 0) return withUnit('seconds', '0');
+  return units
+    .slice(first, first + 2)
+    .flatMap(([unit, count]) => (count === 0 ? [] : withUnit(unit, String(count))))
+    .join(' ');
+}
+
+/** Formats a measured time, such as that of a failover: `0.1 s` or `12.35 s`, and from one minute on like `spanText`. */
+export function elapsedText(ms: number, withUnit: WithUnit): string {
   const hundredths = Math.max(0, Math.round(ms / 10));
-  return hundredths < 6000 ? withUnit(numberText(hundredths / 100)) : durationText(hundredths * 10);
+  return hundredths < 6000 ? withUnit('seconds', numberText(hundredths / 100)) : spanText(hundredths * 10, withUnit);
 }
 
 /**

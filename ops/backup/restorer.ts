@@ -174,6 +174,13 @@ export class Restorer {
       'weak',
       DEADLINE_MS,
     );
+    const before = await queryRows(
+      this.#store,
+      ['SELECT kind, sha256 FROM config_versions WHERE is_active'],
+      'weak',
+      DEADLINE_MS,
+    );
+    const changed: string[] = [];
     const activations: Statement[] = [];
     const kinds: string[] = [];
     for (const { kind, version } of ids) {
@@ -194,6 +201,7 @@ export class Restorer {
       }
       const sha256 = String(row['sha256']);
       kinds.push(kind);
+      if (!before.some((one) => one.kind === kind && one.sha256 === sha256)) changed.push(kind);
       activations.push(
         // The store's copy of this version may have been altered.
         [
@@ -222,15 +230,9 @@ export class Restorer {
     if (activations.length > 0) await this.#store.execute(activations, DEADLINE_MS);
     await this.#dropUnfinished();
     const restoredRows = await this.#copyTables('settings');
-    const active = await queryRows(
-      this.#store,
-      ['SELECT kind FROM config_versions WHERE is_active'],
-      'weak',
-      DEADLINE_MS,
-    );
-    const others = active.map((row) => row.kind).filter((kind) => !kinds.includes(kind));
+    const others = before.map((row) => row.kind).filter((kind) => !kinds.includes(kind));
     return this.#withProblems({
-      restoredConfigs: kinds.toSorted().join(', '),
+      ...(changed.length === 0 ? {} : { restoredConfigs: changed.toSorted().join(', ') }),
       restoredRows,
       ...(others.length === 0 ? {} : { keptConfigs: others.join(', ') }),
     });

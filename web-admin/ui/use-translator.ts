@@ -1,6 +1,6 @@
 /** Turns keys, IDs and times into text, in the page's language and with this site's names and time zone. */
 import { dayOf } from '#cluster/base/calendar.ts';
-import { elapsedText, minuteText, phoneText } from '#cluster/base/formats.ts';
+import { elapsedText, minuteText, phoneText, spanText } from '#cluster/base/formats.ts';
 import { trunkName } from '#cluster/base/trunk-name.ts';
 import { timeText } from './clock.ts';
 import { useI18n, codeText, hasCodeText, type Language } from './i18n.tsx';
@@ -18,8 +18,10 @@ interface PageTranslator extends Translator {
   readonly date: (wallMs: number) => string;
   /** Formats a configured length of time in its largest whole unit: `90 min`, `24 h` or `7 days`. */
   readonly period: (minutes: number) => string;
-  /** Formats a measured time: `0.1 s` or `1:05`. */
+  /** Formats a measured time: `0.1 s` or `1 min 5 s`. */
   readonly elapsed: (ms: number) => string;
+  /** Formats a lag or an age: `22 min 51 s`. */
+  readonly span: (ms: number) => string;
   readonly skill: (id: string) => string;
   readonly disposition: (code: string) => string;
 }
@@ -40,7 +42,8 @@ export function useTranslator(): PageTranslator {
         ? t('common.hours', { count: hours })
         : t('common.minutes', { count: minutes });
     },
-    elapsed: (ms) => elapsedText(ms, (count) => t('common.seconds', { count })),
+    elapsed: (ms) => elapsedText(ms, (unit, count) => t(`common.${unit}`, { count })),
+    span: (ms) => spanText(ms, (unit, count) => t(`common.${unit}`, { count })),
     phone: (number) =>
       directory.seats.find(({ id }) => id === number)?.extension ?? phoneText(number, directory.numberPlan),
     // The configuration has no names for skills, so an ID without a translation is written as words.

@@ -6,6 +6,7 @@ import {
   percentText,
   phoneText,
   elapsedText,
+  spanText,
 } from '#cluster/base/formats.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
@@ -41,8 +42,12 @@ spec('formats', (it) => {
   it('write durations and quantities', () => {
     assert.equal([2000, 478_000, 3_723_000].map(durationText), ['0:02', '7:58', '1:02:03']);
     assert.equal(
-      [-5, 52, 100, 12_345, 59_999].map((ms) => elapsedText(ms, (count) => `${count} 秒`)),
-      ['0 秒', '0.05 秒', '0.1 秒', '12.35 秒', '1:00'],
+      [-5, 52, 100, 12_345, 59_999].map((ms) => elapsedText(ms, (unit, count) => `${count} ${unit}`)),
+      ['0 seconds', '0.05 seconds', '0.1 seconds', '12.35 seconds', '1 minutes'],
+    );
+    assert.equal(
+      [-1, 59, 1371, 3600, 3723, 90_000, 183_600].map((seconds) => spanText(seconds * 1000, (unit, count) => count + unit[0]!)),
+      ['0s', '59s', '22m 51s', '1h', '1h 2m', '25h', '2d 3h'],
     );
     assert.equal(
       [numberText(-1_234_567), numberText(999.96, 1), numberText(0.12345)],

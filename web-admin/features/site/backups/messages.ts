@@ -148,7 +148,7 @@ export const messages = {
   },
   'finding.restoredAccounts': { en: 'Accounts restored: {value}', zh: '已恢复账号：{value}' },
   'finding.restoredRows': { en: 'Records restored: {value}', zh: '已恢复记录：{value}' },
-  'finding.restoredConfigs': { en: 'Activated: {value}', zh: '已启用：{value}' },
+  'finding.restoredConfigs': { en: 'As in the backup again: {value}', zh: '已恢复为备份中的版本：{value}' },
   'finding.keptConfigs': {
     en: 'Not in the backup and unchanged: {value}',
     zh: '备份中没有、保持不变的配置：{value}',

@@ -20,6 +20,7 @@ export const messages = {
   'recovery.noTarget': { en: 'No target is set', zh: '尚未设定目标' },
   'recovery.verdict.met': { en: 'Meets the target', zh: '达标' },
   'recovery.verdict.missed': { en: 'Misses the target', zh: '未达标' },
+  'recovery.verdict.lagging': { en: 'Over the target now', zh: '当前已超出目标' },
   'recovery.verdict.failedSince': { en: 'A later attempt failed', zh: '此后的演练或切换失败' },
   'recovery.verdict.unmeasured': { en: 'Unknown now', zh: '当前无法测量' },
   'recovery.verdict.old': { en: 'Over 30 days old', zh: '已超过 30 天未验证' },

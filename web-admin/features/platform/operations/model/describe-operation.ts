@@ -17,6 +17,9 @@ import { dateTimeText } from '#cluster/base/calendar.js';
 import type { StepText } from '#ops/runner/contract.js';
 import type { Failure, Findings, Operation, StepRecord } from '#ops/runner/plan.js';
 import { elapsedText, numberText } from '#cluster/base/formats.js';
+import { findChanges } from './list-changes.js';
+
+const RESTORING_STEPS = ['restoreAccess', 'restoreConfiguration', 'restoreSiteSettings', 'restoreRecords'];
 
 export interface OperationTexts {
   /** Returns the filled text, or undefined if the key has none. */
@@ -58,12 +61,14 @@ export function describeMeasured(operation: Pick<Operation, 'steps'>, texts: Ope
 }
 
 export function describeElapsed(ms: number, texts: OperationTexts): string {
-  return elapsedText(ms, (count) => texts.find('common.seconds', { count }) ?? count);
+  return elapsedText(ms, (unit, count) => texts.find(`common.${unit}`, { count }) ?? count);
 }
 
 function describeFinding(stepId: string, name: string, raw: Findings[string], texts: OperationTexts): string {
   let value = texts.find(`findingValue.${String(raw)}`) ?? String(raw);
-  if (typeof raw === 'number' && name.endsWith('WallMs')) value = dateTimeText(raw, texts.zone);
+  const changes = findChanges(name, String(raw), texts.find);
+  if (changes !== undefined) value = changes.map(({ text }) => text).join(' / ');
+  else if (typeof raw === 'number' && name.endsWith('WallMs')) value = dateTimeText(raw, texts.zone);
   else if (typeof raw === 'number' && ['rpoMs', 'rtoMs'].includes(name)) value = describeSeconds(raw, texts);
   else if (typeof raw === 'number' && name.endsWith('Ms')) value = describeElapsed(raw, texts);
   else if (typeof raw === 'string' && /trunks/i.test(name)) value = texts.nameTrunks?.(raw) ?? value;
@@ -106,6 +111,15 @@ export function describeFailure({ code, message, action, details }: Failure, tex
 
 export function listFailures({ failure }: StepRecord): readonly Failure[] {
   return failure === undefined ? [] : [failure, ...(failure.others ?? [])];
+}
+
+/** Whether a step of a restore has finished without restoring anything. */
+export function hasRestoredNothing({ id, state }: StepRecord, steps: readonly StepRecord[]): boolean {
+  // This step only applies what the one before it has restored.
+  const sourceId = id === 'applySiteSettings' ? 'restoreSiteSettings' : id;
+  if (state !== 'done' || !RESTORING_STEPS.includes(sourceId)) return false;
+  const findings = Object.entries(steps.find((step) => step.id === sourceId)?.findings ?? {});
+  return !findings.some(([name, value]) => name.startsWith('restored') && Boolean(value));
 }
 
 export function describeStep(step: StepRecord, texts: OperationTexts): StepText {

@@ -1,5 +1,5 @@
 /** The steps of an operation: before it starts, while it runs, and afterwards. */
-import { LoadingOutlined } from '@ant-design/icons';
+import { LoadingOutlined, MinusCircleOutlined } from '@ant-design/icons';
 import { Flex, Steps, Tag, Typography } from 'antd';
 import { useEffect, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
@@ -13,7 +13,9 @@ import { Fold } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { describeMeasured, describeStep } from '../model/describe-operation.ts';
+import { describeMeasured, describeStep, hasRestoredNothing } from '../model/describe-operation.ts';
+import { findChanges } from '../model/list-changes.ts';
+import { ChangeLinks } from './change-links.tsx';
 import { ReportButtons } from './report-buttons.tsx';
 import { useOperationTexts } from './use-operation-texts.ts';
 import { usePerson } from '#web-admin/ui/use-person.ts';
@@ -43,23 +45,45 @@ export function OperationState({ state }: Pick<Operation, 'state'>): ReactNode {
   return <Tag color={STATE_COLOR[state]}>{t(`operationState.${state}`)}</Tag>;
 }
 
+/** Shows the findings that list settings or records, each with its links. */
+function ListedChanges({ findings = {} }: Pick<StepRecord, 'findings'>): ReactNode {
+  const { find } = useOperationTexts();
+  return Object.entries(findings).map(([name, value]) => {
+    const changes = findChanges(name, String(value), find);
+    return (
+      changes !== undefined && (
+        <div key={name}>
+          {find(`finding.${name}`, { value: '' })}
+          <ChangeLinks changes={changes} />
+        </div>
+      )
+    );
+  });
+}
+
 function StepList({ steps }: { readonly steps: readonly StepRecord[] }): ReactNode {
   const t = useTexts();
   const texts = useOperationTexts();
   const items = steps.map((step) => {
-    const { state, title, duration, findings, failure } = describeStep(step, texts);
+    const plain = Object.entries(step.findings ?? {}).filter(
+      ([name, value]) => findChanges(name, String(value), texts.find) === undefined,
+    );
+    const { state, title, duration, findings, failure } = describeStep({ ...step, findings: Object.fromEntries(plain) }, texts);
+    const isIdle = hasRestoredNothing(step, steps);
     return {
       title,
       subTitle: (
         <span style={{ whiteSpace: 'nowrap' }}>
-          {state === 'undone' || state === 'undoFailed' ? t(`stepState.${state}`) : duration}
+          {state === 'undone' || state === 'undoFailed' ? t(`stepState.${state}`) : isIdle ? t('operation.nothingRestored') : duration}
         </span>
       ),
-      status: STEP_STATUS[state],
+      status: STEP_STATUS[isIdle ? 'pending' : state],
+      ...(isIdle ? { icon: <MinusCircleOutlined /> } : {}),
       ...(state === 'running' ? { icon: <LoadingOutlined /> } : {}),
       content: (
         <>
           {findings.join(' · ')}
+          <ListedChanges {...step} />
           {failure === '' ? null : (
             <div role="alert" style={{ whiteSpace: 'pre-line' }}>
               {failure}
@@ -158,7 +182,16 @@ export function OperationProgress(props: {
           <b>{measured}</b>
         </p>
       )}
-      {isFolded && operation.state === 'passed' ? <Fold title={t('operation.steps')}>{steps}</Fold> : steps}
+      {isFolded && operation.state === 'passed' ? (
+        <>
+          {operation.steps.map((step) => (
+            <ListedChanges key={step.id} {...step} />
+          ))}
+          <Fold title={t('operation.steps')}>{steps}</Fold>
+        </>
+      ) : (
+        steps
+      )}
     </>
   );
 }

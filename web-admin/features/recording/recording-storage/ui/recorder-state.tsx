@@ -2,13 +2,12 @@
 import { Alert } from 'antd';
 import type { ReactNode } from 'react';
 import { bytesText } from '#cluster/base/bytes-text.ts';
-import { durationText } from '#web-admin/ui/clock.ts';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { FactList } from '#web-admin/ui/layout.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { NodeStorage } from '../schemas.ts';
 
 export function RecorderState({ disk, backlog, problem }: NodeStorage): ReactNode {
-  const t = useTexts();
+  const { t, span } = useTranslator();
   if (disk === null)
     return (
       <Alert
@@ -24,7 +23,7 @@ export function RecorderState({ disk, backlog, problem }: NodeStorage): ReactNod
     children:
       parts === 0
         ? t('storage.upToDate')
-        : t('storage.backlog', { parts, size: bytesText(bytes), age: durationText(oldestAgeMs) }),
+        : t('storage.backlog', { parts, size: bytesText(bytes), age: span(oldestAgeMs) }),
   }));
   return (
     <FactList

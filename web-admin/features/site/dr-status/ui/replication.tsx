@@ -3,7 +3,7 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import { Card, Flex } from 'antd';
 import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
-import { durationText } from '#web-admin/ui/clock.ts';
+import { spanText } from '#cluster/base/formats.ts';
 import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { FactList, Fold } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
@@ -22,7 +22,7 @@ const ALARMS = /^(?:storeSplit|storeCopyLost|snapshotDamaged|replica)/;
 export function lagText(t: Texts, ms: number | null): string {
   if (ms === null) return t('drStatus.unknown');
   if (ms < 1000) return t('drStatus.underSecond');
-  return durationText(ms);
+  return spanText(ms, (unit, count) => t(`common.${unit}`, { count }));
 }
 
 function Lag({ rpo: { storeMs, recordingsMs }, trend }: DrStatus): ReactNode {

@@ -23,6 +23,15 @@ export function findProof(runs: readonly Operation[], measure: Measure, sinceWal
   return null;
 }
 
+/** Returns the present lag of the database or the recordings, whichever is longer, if it exceeds the RPO's target. */
+export function findExcessLag(
+  { storeMs, recordingsMs }: Readonly<Record<'storeMs' | 'recordingsMs', number | null>>,
+  targetSeconds: number | null,
+): number | undefined {
+  const lagMs = Math.max(storeMs ?? 0, recordingsMs ?? 0);
+  return lagMs > (targetSeconds ?? Infinity) * 1000 ? lagMs : undefined;
+}
+
 /**
  * Returns the worst that is known.
  * @param currentMs The live RPO, or null if it cannot be measured now. The RTO has no live figure.

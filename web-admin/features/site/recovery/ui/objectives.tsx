@@ -12,13 +12,14 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { DrStatus } from '../../dr-status/schemas.ts';
 import { lagText } from '../../dr-status/ui/replication.tsx';
 import type { DrillView } from '../../drills/schemas.ts';
-import { decideVerdict, PROVING_KINDS } from '../model/decide-objective.ts';
+import { decideVerdict, findExcessLag, PROVING_KINDS } from '../model/decide-objective.ts';
 import type { Targets } from '../schemas.ts';
 
 const REFRESH_MS = 5000;
 const COLOURS = {
   met: 'success',
   missed: 'error',
+  lagging: 'error',
   failedSince: 'error',
   unmeasured: 'warning',
   old: 'warning',
@@ -70,13 +71,15 @@ function Objective({ name, current }: Pick<Props, 'current'> & { readonly name: 
     );
   const { [name]: proof, targets } = query.data;
   const target = targets[`${name}Seconds`];
-  const verdict = decideVerdict(proof, target, name === 'rpo' ? storeMs : undefined);
+  const excessMs = name === 'rpo' ? findExcessLag({ storeMs, recordingsMs }, target) : undefined;
+  const verdict = excessMs === undefined ? decideVerdict(proof, target, name === 'rpo' ? storeMs : undefined) : 'lagging';
+  const proved = proof === null ? t('recovery.neverProved') : seconds(Math.ceil(proof.ms / 100) / 10);
   const save = (values: Targets, version: string) =>
     callApi('POST /api/recovery/targets', { body: { ...values, version: Number(version) } });
   return (
     <Tile
       title={title}
-      value={proof === null ? t('recovery.neverProved') : seconds(Math.ceil(proof.ms / 100) / 10)}
+      value={excessMs === undefined ? proved : lagText(t, excessMs)}
       tag={
         verdict !== 'unproved' &&
         verdict !== 'noTarget' && <Tag color={COLOURS[verdict]}>{t(`recovery.verdict.${verdict}`)}</Tag>
@@ -104,7 +107,7 @@ function Objective({ name, current }: Pick<Props, 'current'> & { readonly name: 
           )}
         </DialogButton>
       )}
-      {proof !== null && (
+      {proof !== null && excessMs === undefined && (
         <div>
           {t('recovery.proved', { time: minute(proof.wallMs), kind: word('operationKind', proof.kind) })}
         </div>
