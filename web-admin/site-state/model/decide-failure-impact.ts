@@ -61,10 +61,14 @@ function votersLeft(
   return { left, all: voters.length };
 }
 
-function pairImpact(node: SnapshotNode, snapshot: SiteSnapshot): readonly FailureImpact[] {
-  const partner = snapshot.nodes.find(
+export function findPartner(node: SnapshotNode, { nodes }: Pick<SiteSnapshot, 'nodes'>): SnapshotNode | undefined {
+  return nodes.find(
     ({ location, nodeId, role }) => location === node.location && nodeId !== node.nodeId && role === 'full',
   );
+}
+
+function pairImpact(node: SnapshotNode, snapshot: SiteSnapshot): readonly FailureImpact[] {
+  const partner = findPartner(node, snapshot);
   const isPartnerUp = partner !== undefined && partner.state === 'fresh' && partner.isControlReachable;
   const held = snapshot.addresses
     .filter(({ holder }) => holder === node.nodeId)

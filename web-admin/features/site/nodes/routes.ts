@@ -27,6 +27,7 @@ import { PEER_FILES_CONTRACT, PEER_LIMITS, UNKNOWN_COMMAND } from '#web-admin/si
 import { SiteSnapshotView, type SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
+import { moveAddress } from './move-address.js';
 
 /** A page that misses three heartbeats reconnects, possibly to another node. */
 const HEARTBEAT_INTERVAL_MS = 1000;
@@ -263,21 +264,14 @@ export const routes = {
     handle: ({ live, session, reply }) => sendText(reply, directoryFor(session, live.directory)),
   }),
   'POST /api/addresses/:homeNodeId/move': route({
-    summary: "Move a node's service address to its partner without packet loss",
+    summary: "Move a node's service address to the node `to` without packet loss; safe to repeat",
     access: NODE_OPERATOR_ROLES,
     priority: 'essential',
     params: Type.Object({ homeNodeId: text(8, hints.homeNode.en) }, strict),
-    async handle({ live, settings, commands, peers, params, audit }) {
-      const { homeNodeId } = params;
-      const address = live.siteSnapshot().addresses.find((one) => one.homeNodeId === homeNodeId);
-      if (address?.holder == null)
-        throw requestErrors.PANEL_NOT_FOUND({ what: 'held address of node', id: homeNodeId });
-      const { holder } = address;
-      const command = { homeNodeId };
-      await (holder === settings.node
-        ? commands.ask('node', 'move', command)
-        : peers.command(holder, 'node', 'move', command));
-      audit('addressMoved', homeNodeId, { from: holder });
+    body: Type.Object({ to: text(8, requestHints.nodeId.en) }, strict),
+    async handle({ parts, params: { homeNodeId }, body: { to }, audit }) {
+      const from = await moveAddress(parts, homeNodeId, to);
+      if (from !== undefined) audit('addressMoved', homeNodeId, { from });
     },
   }),
   'POST /api/nodes/:node/drain': route({

@@ -1,15 +1,10 @@
 /** The site's status. It shows the nodes: their services, the addresses they hold, and the predicted impact of their failure. */
-import { App, Button, Card, Dropdown, Popconfirm, Skeleton, Space, Tag } from 'antd';
+import { Card, Skeleton, Space, Tag } from 'antd';
 import { memo, useRef, useState, type ReactNode } from 'react';
 import { useRoute } from 'wouter';
 import { NODE_OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
-import { RESTARTABLE, type RestartableService } from '#firmware-config/schema/restartable.ts';
 import type { SiteSnapshot, SnapshotNode } from '#web-admin/site-state/site-snapshot.ts';
-import { useAction } from '#web-admin/ui/actions.tsx';
-import { callApi, toApiError } from '#web-admin/ui/api.ts';
-import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
-import { errorText } from '#web-admin/ui/error-text.ts';
-import { durationText } from '#web-admin/ui/clock.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { useLive } from '#web-admin/ui/live.ts';
@@ -26,6 +21,7 @@ import { daemonDetail } from './daemon-texts.ts';
 import { IsolationNotice } from './isolation-notice.tsx';
 import { MembershipCard, type InviteDialog } from '../../membership/ui/membership-card.tsx';
 import { ReplaceButton } from '../../membership/ui/replace-button.tsx';
+import { DrainButton, MoveButton, RestartButton } from './node-commands.tsx';
 import { ServiceAddresses } from './service-addresses.tsx';
 import { severityOf } from '../model/node-severity.ts';
 
@@ -57,110 +53,6 @@ function FailureImpactSection({
   );
 }
 
-function MoveButton({
-  homeNodeId,
-  holder,
-}: {
-  readonly homeNodeId: string;
-  readonly holder: string;
-}): ReactNode {
-  const t = useTexts();
-  const { message } = App.useApp();
-  const { isBusy, send } = useAction();
-  const move = (): void =>
-    send(async () => {
-      try {
-        await callApi('POST /api/addresses/:homeNodeId/move', { params: { homeNodeId } });
-        void message.success(t('move.done'));
-      } catch (error) {
-        if (!['NO_ANSWER', 'TOO_SLOW', 'INTERRUPTED'].includes(toApiError(error).body.code)) throw error;
-        // If the page is served from the address that moved, the response is lost.
-        void message.info(t('move.reconnecting'));
-      }
-    });
-  return (
-    <ConfirmButton
-      size="small"
-      loading={isBusy}
-      label={t(holder === homeNodeId ? 'move.switchOver' : 'move.failBack')}
-      question={t('move.sure')}
-      description={t('move.effect')}
-      onConfirm={move}
-    />
-  );
-}
-
-function DrainButton({ node }: { readonly node: SnapshotNode }): ReactNode {
-  const t = useTexts();
-  const { isBusy, send } = useAction();
-  const { nodeId, isDraining } = node;
-  const drain = (): void => {
-    send(
-      () =>
-        callApi('POST /api/nodes/:node/drain', {
-          params: { node: nodeId },
-          body: { isDraining: !isDraining },
-        }),
-      t('drain.done'),
-    );
-  };
-  const button = (onClick?: () => void): ReactNode => (
-    <SmallButton loading={isBusy} onClick={onClick}>
-      {t(isDraining ? 'drain.stop' : 'drain.start')}
-    </SmallButton>
-  );
-  if (isDraining) return button(drain);
-  return (
-    <Popconfirm
-      title={t('drain.sure', { node: nodeId.toUpperCase() })}
-      description={t('drain.effect')}
-      onConfirm={drain}
-    >
-      {button()}
-    </Popconfirm>
-  );
-}
-
-/** Lists the restartable services. A node without a partner has no replica of a partner's Redis. */
-function restartableOf({ daemons }: SnapshotNode): readonly RestartableService[] {
-  const hasReplica = daemons.some(({ name }) => name === 'redis-partner');
-  return RESTARTABLE.filter((name) => name !== 'redis-partner' || hasReplica);
-}
-
-function RestartButton({ node }: { readonly node: SnapshotNode }): ReactNode {
-  const t = useTexts();
-  const { message, modal } = App.useApp();
-  const { nodeId } = node;
-  const restart = async (service: RestartableService): Promise<void> => {
-    try {
-      await callApi('POST /api/nodes/:node/services/:service/restart', { params: { node: nodeId, service } });
-      void message.success(t('restart.done', { service }));
-    } catch (error) {
-      void message.error(errorText(t, error));
-    }
-  };
-  const confirm = (service: RestartableService): void => {
-    modal.confirm({
-      title: t('restart.sure', { service, node: nodeId.toUpperCase() }),
-      content: t(`restart.effect.${service}`),
-      okText: t('restart.start'),
-      onOk: () => restart(service),
-    });
-  };
-  const items = restartableOf(node).map((service) => ({
-    key: service,
-    label: `${codeText(t, 'daemonRole', service)} · ${service}`,
-    onClick: () => {
-      confirm(service);
-    },
-  }));
-  return (
-    <Dropdown menu={{ items }} trigger={['click']}>
-      <Button size="small">{t('restart.choose')}</Button>
-    </Dropdown>
-  );
-}
-
 function Addresses({
   node,
   snapshot,
@@ -170,7 +62,6 @@ function Addresses({
 }): ReactNode {
   const t = useTexts();
   const mayMove = useHasRole(...NODE_OPERATOR_ROLES);
-  const pair = snapshot.nodes.filter(({ location }) => location === 'site').length > 1;
   const held = snapshot.addresses.filter(({ holder }) => holder === node.nodeId);
   return (
     <p>
@@ -178,8 +69,8 @@ function Addresses({
       {held.map(({ address, homeNodeId }) => (
         <span key={address} className="held">
           <Tag color={homeNodeId === node.nodeId ? 'cyan' : 'gold'}>{address}</Tag>
-          {mayMove && pair && node.location === 'site' ? (
-            <MoveButton homeNodeId={homeNodeId} holder={node.nodeId} />
+          {mayMove && node.location === 'site' ? (
+            <MoveButton homeNodeId={homeNodeId} node={node} snapshot={snapshot} />
           ) : null}
         </span>
       ))}
@@ -255,7 +146,7 @@ function NodeCard({
   readonly snapshot: SiteSnapshot;
   readonly onReplace: () => void;
 }): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t, dateTime, span } = useTranslator();
   const mayOperate = useHasRole(...NODE_OPERATOR_ROLES);
   const severity = severityOf(node);
   const up = node.daemons.filter(({ state }) => state === 'up').length;
@@ -278,7 +169,7 @@ function NodeCard({
           {t('node.calls', { count: node.calls })} · {t('node.opened', { count: node.opened })} ·{' '}
           {node.backlog === 0
             ? t('node.noBacklog')
-            : t('node.backlog', { count: node.backlog, age: durationText(node.backlogAgeMs) })}
+            : t('node.backlog', { count: node.backlog, age: span(node.backlogAgeMs) })}
         </p>
       ) : null}
       {node.isolatedSinceWallMs === null ? null : (
@@ -290,8 +181,8 @@ function NodeCard({
           <SmallButton type="primary" href={`#/nodes/${node.nodeId}`}>
             {t('common.details')}
           </SmallButton>
-          {node.isControlReachable && node.location === 'site' ? <DrainButton node={node} /> : null}
-          {node.state === 'fresh' ? <RestartButton node={node} /> : null}
+          {node.isControlReachable && node.location === 'site' ? <DrainButton node={node} snapshot={snapshot} /> : null}
+          {node.state === 'fresh' ? <RestartButton node={node} snapshot={snapshot} /> : null}
         </Space>
       ) : null}
       {node.state === 'silent' ? <ReplaceButton hostId={node.nodeId} onClick={onReplace} /> : null}
