@@ -49,7 +49,8 @@ export function spanText(ms: number, withUnit: WithUnit): string {
     ['seconds', seconds % 60],
   ] as const;
   // "1 days" would be wrong, so the first two days are counted in hours.
-  const units = seconds < 2 * 86_400 ? [['hours', Math.floor(seconds / 3600)] as const, parts[2], parts[3]] : parts;
+  const units =
+    seconds < 2 * 86_400 ? [['hours', Math.floor(seconds / 3600)] as const, parts[2], parts[3]] : parts;
   const first = units.findIndex(([, count]) => count > 0);
   if (first < 0) return withUnit('seconds', '0');
   return units
@@ -61,7 +62,9 @@ export function spanText(ms: number, withUnit: WithUnit): string {
 /** Formats a measured time, such as that of a failover: `0.1 s` or `12.35 s`, and from one minute on like `spanText`. */
 export function elapsedText(ms: number, withUnit: WithUnit): string {
   const hundredths = Math.max(0, Math.round(ms / 10));
-  return hundredths < 6000 ? withUnit('seconds', numberText(hundredths / 100)) : spanText(hundredths * 10, withUnit);
+  return hundredths < 6000
+    ? withUnit('seconds', numberText(hundredths / 100))
+    : spanText(hundredths * 10, withUnit);
 }
 
 /**

@@ -60,6 +60,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'cluster/store/emergency-rows.ts',
       'web-admin/features/channels/emergencies/',
       'web-admin/site-state/model/alarm-audience.ts',
+      'web-admin/site-state/model/follow-incident.ts',
       'web-admin/site-state/model/group-alarms.ts',
     ],
   },

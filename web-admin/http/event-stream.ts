@@ -13,6 +13,7 @@ export type Topic = Exclude<keyof SiteSnapshot, 'atWallMs'>;
 const TOPICS: readonly Topic[] = [
   'node',
   'alarms',
+  'incident',
   'nodes',
   'addresses',
   'takeovers',
@@ -82,7 +83,7 @@ const COMPARISONS: Readonly<Record<StreamView, Comparisons>> = {
 };
 
 function textOf(value: SiteSnapshot[Topic]): string {
-  return typeof value === 'object' ? jsonTextOf(value) : JSON.stringify(value ?? null);
+  return typeof value === 'object' && value !== null ? jsonTextOf(value) : JSON.stringify(value ?? null);
 }
 
 /** The event stream of one client. */

@@ -342,12 +342,14 @@ function addressAlarms({ homeNodeId, holder, address }: SnapshotAddress): readon
 
 /**
  * Returns alarms for recent takeovers. A planned move raises none unless it lost calls, because the operator has
- * already seen its result.
+ * already seen its result. A takeover that lost no call is over when its address has moved again.
  */
 function takeoverAlarms(takeovers: readonly SnapshotTakeover[], nowWallMs: number): readonly Alarm[] {
+  const isLatest = (one: SnapshotTakeover): boolean =>
+    takeovers.find(({ address }) => address === one.address) === one;
   return takeovers
     .filter(({ atWallMs }) => nowWallMs - atWallMs < TAKEOVER_MS_SHOWN)
-    .filter(({ isPlanned, lost }) => !isPlanned || lost > 0)
+    .filter((one) => one.lost > 0 || (!one.isPlanned && isLatest(one)))
     .map(({ address, from, to, kept, lost, tookMs }) => {
       const numbers = { kept: String(kept), lost: String(lost), seconds: (tookMs / 1000).toFixed(2) };
       return alarm('takenOver', 'warning', { address, from, to, ...numbers });
@@ -517,7 +519,11 @@ export function decideAlarms(input: AlarmInput): readonly Alarm[] {
     // A promoted DR site has its own store, in which the primary site has no vote.
     ...storeAlarms(isDrServing ? servingNodesOf(nodes) : votersOf(nodes), nowWallMs),
     ...lineAlarms(nodes),
-    ...trunkAlarms(trunks, tests),
+    // A node without an address cannot reach any trunk, which says nothing about the carrier.
+    ...trunkAlarms(
+      trunks.filter(({ node }) => addresses.some(({ holder }) => holder === node)),
+      tests,
+    ),
     ...registrationAlarms(trunks, nowWallMs),
     ...trunkCapacityAlarms(trunks, nowWallMs),
     ...testCallAlarms(tests),

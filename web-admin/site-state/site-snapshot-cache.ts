@@ -7,6 +7,7 @@ import { describeSite } from './build-site-snapshot.js';
 import type { DirectoryCache } from './directory-cache.js';
 import type { HelpRequests } from './help-requests.js';
 import { reuseIfEqual } from './json-text.js';
+import { followIncident } from './model/follow-incident.js';
 import type { SeenNodes } from './seen-nodes.js';
 import type { WatchedService } from './service-alarms.js';
 import type { SiteSnapshot, UnattendedEmergencies } from './site-snapshot.js';
@@ -75,6 +76,7 @@ export class SiteSnapshotCache {
       ...(unattended.length > 0 && { emergencies: { ...snapshot.emergencies, unattended } }),
       seats: reusable === undefined ? snapshot.seats : reuseIfEqual(snapshot.seats, reusable.seats),
       calls: reusable === undefined ? snapshot.calls : reuseIfEqual(snapshot.calls, reusable.calls),
+      incident: followIncident(before?.incident ?? null, snapshot),
       helpRequests: helpRequests.visible,
       directoryRevision: directory.revision,
     };

@@ -374,6 +374,24 @@ const AlarmView = Type.Object({
   sinceWallMs: Type.Optional(wallMs('When the alarm was raised; absent if unknown')),
 });
 
+const IncidentView = Type.Object(
+  {
+    scope: Type.Enum(['node', 'site'], { description: 'Whether one node or the primary site was lost.' }),
+    sinceWallMs: wallMs('When the outage began'),
+    endedWallMs: orNull(wallMs('When all nodes and addresses were back; null until then')),
+    calls: nullable(
+      Type.Object({
+        kept: count('Calls that its takeovers have kept.'),
+        lost: count('Calls that they have lost.'),
+      }),
+    ),
+  },
+  {
+    description:
+      'The outage in progress, or the one that has ended in the last 15 minutes, as this panel saw it.',
+  },
+);
+
 export const SiteSnapshotView = frozen(
   Type.Object({
     atWallMs: wallMs('When the snapshot was built'),
@@ -408,6 +426,7 @@ export const SiteSnapshotView = frozen(
     ),
     tests: Type.Array(TestView, { description: 'Latest test call results across all nodes.' }),
     alarms: Type.Array(AlarmView, { description: 'Most severe first.' }),
+    incident: Type.Optional(nullable(IncidentView)),
     capacity: Type.Object(
       {
         aloneCalls: Type.Number(),
@@ -456,4 +475,5 @@ export type SnapshotEmergencies = SiteSnapshot['emergencies'];
 export type UnattendedEmergencies = NonNullable<SnapshotEmergencies['unattended']>;
 export type SnapshotCapacity = SiteSnapshot['capacity'];
 export type SnapshotHelpRequest = Frozen<Static<typeof HelpRequestView>>;
+export type SnapshotIncident = Frozen<Static<typeof IncidentView>>;
 export type Alarm = Frozen<Static<typeof AlarmView>>;

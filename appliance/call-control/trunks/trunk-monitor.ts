@@ -13,7 +13,7 @@ import type { ProbeAnswer, SignallingPort } from '../ports/signalling-port.js';
 
 export interface TrunkStatus {
   readonly trunkId: string;
-  /** Undefined if the trunk has not been probed yet or probing is disabled. */
+  /** Undefined if the trunk has not been probed yet, probing is disabled, or this node has no service address. */
   readonly isUp: boolean | undefined;
   /** Status of the last response; 408 if there was none. */
   readonly lastStatus: number | undefined;
@@ -27,6 +27,8 @@ export interface TrunkMonitorOptions {
   readonly signalling: Pick<SignallingPort, 'probe'>;
   readonly findServiceRoute?: (trunkId: string) => string | undefined;
   readonly isStandby?: () => boolean;
+  /** Whether this node holds a service address. Default: true. */
+  readonly hasAddress?: () => boolean;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -110,12 +112,19 @@ export class TrunkMonitor {
   }
 
   async #watch(watched: Watched, isLineNew = false): Promise<void> {
-    const { signalling, findServiceRoute, clock } = this.#options;
+    const { signalling, findServiceRoute, hasAddress = () => true, clock } = this.#options;
     const { probe, everySeconds, status } = watched;
     if (isLineNew) await clock.sleep(LINE_SETUP_MS);
     while (everySeconds > 0 && !this.#isStopped && this.#trunks.get(status.trunkId) === watched) {
       const route = findServiceRoute?.(status.trunkId) ?? '';
-      this.#note(watched, await signalling.probe(probe.uri, { ...probe, ...(route !== '' && { route }) }));
+      const hadAddress = hasAddress();
+      const answer = await signalling.probe(probe.uri, { ...probe, ...(route !== '' && { route }) });
+      // Probes are sent from a service address. Without one they get no response, whatever the state of the carrier.
+      if (isAlive(answer.status) || (hadAddress && hasAddress())) this.#note(watched, answer);
+      else {
+        watched.misses = 0;
+        watched.status = { ...watched.status, isUp: undefined, lastStatus: undefined, isUntrusted: false };
+      }
       await clock.sleep(everySeconds * 1000);
     }
   }

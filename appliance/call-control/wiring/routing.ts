@@ -207,6 +207,7 @@ export function wireTrunks(
     signalling,
     findServiceRoute: (trunkId) => registrar.findServiceRoute(trunkId),
     isStandby: options.isStandby,
+    hasAddress: () => later().seats.nodes.some((id) => later().seats.isHolder(id)),
     clock,
     log,
   });

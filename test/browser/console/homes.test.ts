@@ -21,6 +21,12 @@ function powerCut(): Partial<SiteSnapshot> {
       node.nodeId === 'a' ? { ...node, state: 'silent', isControlReachable: false, daemons: [] } : node,
     ),
     addresses: addresses.map((one) => (one.holder === 'a' ? { ...one, holder: 'b' } : one)),
+    incident: {
+      scope: 'node',
+      sinceWallMs: Date.now() - 1_371_000,
+      endedWallMs: null,
+      calls: { kept: 3, lost: 0 },
+    },
     alarms: [
       alarm('nodeOffline', { node: 'a' }, 'critical'),
       alarm('noRedundancy', { node: 'b' }, 'critical'),
@@ -66,12 +72,35 @@ spec('homes', { deadlineMs: 240_000 }, (it, before) => {
     assert.is(await page.locator('.site-light').innerText(), '1 条严重告警');
     assert.equal(await findBelowFold(page, '.alarms', '.site-figures'), []);
     assert.is(await cards('main').locator('.ant-btn:visible').getAttribute('href'), '#/nodes');
+    assert.match(await cards('main').innerText(), /节点 A 离线 2\d 分钟.*\s+3 路通话全部保持/);
     assert.not.match(await cards('main').innerText(), /ECONNREFUSED|10\.77/);
     assert.equal(await findViolations(page), []);
-    await page.getByText('详情及 4 条相关告警').click();
+    await page.getByText('详情及 4 项连带影响').click();
     assert.match(await cards('main').innerText(), /10\.77\.0\.11[^]*ECONNREFUSED/);
     await page.getByRole('button', { name: '浅色主题' }).click();
     await shoot('power-cut-details');
+  });
+
+  it('end an incident with what is left to do, and then with "back to normal"', async () => {
+    const incident = { ...powerCut().incident!, endedWallMs: Date.now() };
+    await pages.show({ incident, alarms: [alarm('workHeld', {}), alarm('storeBehind', { node: 'a' })] });
+    await cards('main').getByText('故障已结束，还有 2 项待处理').waitFor();
+    assert.is(await cards('main').count(), 1);
+    assert.is(await cards('main').locator('.ant-btn').first().getAttribute('href'), '#/recovery/promotion');
+    await shoot('left-to-do');
+    await pages.show({ incident, alarms: [] });
+    await cards('main').getByText('已恢复正常').waitFor();
+    await pages.show({ incident: null });
+  });
+
+  it('warn before the second node is drained', async () => {
+    const { page } = pages;
+    const { nodes } = exampleSnapshot(Date.now());
+    await pages.show({ nodes: nodes.map((node) => ({ ...node, isDraining: node.nodeId === 'b' })) });
+    await page.getByRole('button', { name: '恢复接入' }).waitFor();
+    await page.getByRole('button', { name: '暂停接入' }).click();
+    assert.match(await page.locator('.ant-popconfirm').innerText(), '节点 B 已暂停接入');
+    await page.locator('.ant-popconfirm .ant-btn').first().click();
   });
 
   it('fold further warnings, but no critical alarm', async () => {

@@ -2,6 +2,7 @@
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { Operation } from '#ops/runner/plan.js';
 import { exampleSnapshot } from '#test/support/browser/example-snapshot.js';
+import { findBelowFold } from '#test/support/browser/find-clipped.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { resetStore } from '#test/support/business/business-node.js';
@@ -86,6 +87,22 @@ spec('the Recovery page', { deadlineMs: 120_000 }, (it, before) => {
     await inspect('recovery-drill');
   });
 
+  it('leads with the present lag while it exceeds the target of the RPO', async () => {
+    const { page, panel } = pages;
+    const headers = panel.headers(await panel.logIn(['operations']));
+    const status = (await panel.server.inject({ url: '/api/dr-status', headers })).json<object>();
+    const json = { ...status, rpo: { storeMs: 200, recordingsMs: 1_371_000 } };
+    await page.route('**/api/dr-status', (route) => route.fulfill({ json }));
+    await reload();
+    await tile('RPO').getByRole('button').click();
+    await page.getByLabel('RPO 目标（秒）').fill('60');
+    await button('保存').click();
+    await tile('RPO').getByText('当前已超出目标').waitFor();
+    assert.match(await tile('RPO').locator('.ant-statistic-content').innerText(), '22 分钟 51 秒');
+    await inspect('recovery-lag');
+    await page.unroute('**/api/dr-status');
+  });
+
   it('withdraws the verdict after a failed drill, whose steps are open', async () => {
     await add(measuredRun(WALL_MS - DAY_MS, { state: 'failed', rtoMs: 5000 }));
     await reload();
@@ -136,6 +153,7 @@ spec('the Recovery page', { deadlineMs: 120_000 }, (it, before) => {
     await button('撤回').waitFor();
     await pages.changeUser(['operations']);
     await pages.goTo('recovery');
+    assert.equal(await findBelowFold(page, 'button:has-text("同意")'), []);
     await button('同意').click();
     await waitFor('the DR node is told to promote', () =>
       panel.commands.some(

@@ -110,7 +110,11 @@ spec('a site whose machines change under calls', (it, before) => {
       const { addresses } = await operator.call('GET /api/live');
       const left = addresses.filter(({ holder }) => holder === hostId);
       for (const { homeNodeId } of left)
-        await operator.call('POST /api/addresses/:homeNodeId/move', { to: hostId === 'a' ? 'b' : 'a' }, homeNodeId);
+        await operator.call(
+          'POST /api/addresses/:homeNodeId/move',
+          { to: hostId === 'a' ? 'b' : 'a' },
+          homeNodeId,
+        );
       return left.length === 0 || notYet(addresses);
     };
     await waitFor('the partner has both addresses', hasMoved, SLOW);

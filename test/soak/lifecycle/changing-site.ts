@@ -126,7 +126,12 @@ export class ChangingSite {
         ({ homeNodeId, holder }) => ids.includes(homeNodeId) && holder !== homeNodeId,
       );
       for (const { homeNodeId } of away)
-        await operator.call(this.panel, 'POST /api/addresses/:homeNodeId/move', { to: homeNodeId }, homeNodeId);
+        await operator.call(
+          this.panel,
+          'POST /api/addresses/:homeNodeId/move',
+          { to: homeNodeId },
+          homeNodeId,
+        );
       return away.length === 0 || notYet(away);
     });
   }

@@ -44,6 +44,8 @@ export interface DrSiteOptions {
   readonly layout?: 'pair+dr' | 'two-two-one';
   /** The main trunk registers, and the carrier calls only the registered addresses. Otherwise it overflows. */
   readonly isRegistering?: boolean;
+  /** The intervals at which the main and the backup trunk are probed; 0 for never. */
+  readonly trunkProbeSeconds?: readonly [main: number, backup: number];
   readonly hasRecordingPolicy?: boolean;
   readonly hasRelaxedTimers?: boolean;
   readonly extensions?: readonly string[];
@@ -86,7 +88,9 @@ export class DrSite {
     const [main, backup] = example.trunks;
     const passwordFile = `${folder}/carrier.password`;
     const registering = { kind: 'registering', drWay: 'registers', user: SUBSCRIBER.username, passwordFile };
-    const trunks = [{ ...main, ...(options.isRegistering ? registering : {}) }, backup];
+    const trunks = [{ ...main, ...(options.isRegistering ? registering : {}) }, backup].map(
+      (trunk, index) => ({ ...trunk, optionsEverySeconds: options.trunkProbeSeconds[index] }),
+    );
     const changed = { ...example, trunks, testCallsEverySeconds: 0, wrapUpMs: 100 };
     const telephony = parseTelephony(changed, { routing, site: parseSite(site) });
     const made = makeTestBox({ ...options.box, site, calls: { routing, telephony }, hasDemoLogin: true });
@@ -105,6 +109,7 @@ export class DrSite {
       {
         layout: 'pair+dr',
         isRegistering: false,
+        trunkProbeSeconds: [30, 30],
         hasRecordingPolicy: false,
         hasRelaxedTimers: false,
         extensions: ['8005'],

@@ -61,7 +61,10 @@ function votersLeft(
   return { left, all: voters.length };
 }
 
-export function findPartner(node: SnapshotNode, { nodes }: Pick<SiteSnapshot, 'nodes'>): SnapshotNode | undefined {
+export function findPartner(
+  node: SnapshotNode,
+  { nodes }: Pick<SiteSnapshot, 'nodes'>,
+): SnapshotNode | undefined {
   return nodes.find(
     ({ location, nodeId, role }) => location === node.location && nodeId !== node.nodeId && role === 'full',
   );

@@ -22,7 +22,7 @@ export function decideLight(snapshot: SiteSnapshot | undefined, viewer?: Viewer)
   const { emergencies, alarms, atWallMs } = snapshot;
   const { waiting, oldestWallMs } = emergencies;
   if (waiting > 0) return { severity: 'emergency', count: waiting, sinceWallMs: oldestWallMs ?? atWallMs };
-  const groups = groupAlarms(viewer === undefined ? alarms : alarmsFor(viewer, alarms));
+  const groups = groupAlarms(viewer === undefined ? alarms : alarmsFor(viewer, alarms), snapshot.incident);
   const critical = groups.filter(({ severity }) => severity === 'critical').length;
   if (critical > 0) return { severity: 'bad', count: critical };
   if (groups.length > 0) return { severity: 'warn', count: groups.length };

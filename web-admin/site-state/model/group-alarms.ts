@@ -1,5 +1,5 @@
 /** Groups alarms by their cause, so that one incident is one card. Every alarm is in exactly one group. Pure. */
-import type { Alarm } from '../site-snapshot.js';
+import type { Alarm, SnapshotIncident } from '../site-snapshot.js';
 
 export interface AlarmGroup {
   readonly cause: Alarm;
@@ -16,6 +16,14 @@ const SITE_DOWN = 'primarySiteDown drServingAlone';
 const OFFLINE = 'nodeOffline drOffline witnessOffline';
 const NO_CALLS = 'nodeOffline callsDown engineDown mediaDown';
 const NO_STORE = 'noQuorum storeUnavailable';
+/** The stages of an incident. Each has the one action that leads to the next. */
+const STAGES = `${SITE_DOWN} drServing fenced nodeOffline callsDown addressFailedOver`;
+/** What an outage leaves behind. Most of it catches up by itself. */
+const AFTERMATH = [
+  'takenOver workHeld testsOverdue notReplicated notHeld storeBehind replicaCheckIncomplete',
+  'auditNotReplicated auditNotVerified backupNotCopied archiveWaiting business.businessNoStore business.hisUnindexed',
+  'recorder.recordingIndexBehind recorder.recordingMirrorDown recorder.recordingPeerUnreachable recorder.recordingReplicationBehind',
+].join(' ');
 
 /**
  * The first rule that matches decides, and no chain of rules may lead back to its start. An emergency, or a sign of
@@ -28,7 +36,9 @@ const RULES: readonly Rule[] = [
   [OFFLINE, 'recorder.unreachable vault.unreachable archiveWaiting', ['node', 'node']],
   ['nodeOffline callsDown', 'noRedundancy notHeld'],
   ['nodeOffline', 'notReplicated recorder.recordingMirrorDown'],
-  [SITE_DOWN, 'takenOver vault.unreachable archiveWaiting'],
+  [SITE_DOWN, 'takenOver vault.unreachable archiveWaiting testsOverdue'],
+  ['primarySiteDown', 'testCallFails'],
+  ['drServing', 'fenced isolated nodeOffline callsDown addressFailedOver addressUnassigned'],
   [
     `${SITE_DOWN} ${OFFLINE}`,
     'noQuorum auditNotVerified replicaCheckIncomplete backupNotCopied recorder.recordingPeerUnreachable recorder.recordingReplicationBehind',
@@ -49,13 +59,28 @@ const RULES: readonly Rule[] = [
   ['recorder.unreachable', 'calls.recorderUnreachable calls.notRecorded', ['node', 'node']],
 ];
 
-function findCause(effect: Alarm, alarms: readonly Alarm[]): Alarm | undefined {
-  const has = (codes: string, { code }: Alarm): boolean => codes.split(' ').includes(code);
-  return RULES.filter(([, effects]) => has(effects, effect)).flatMap(([causes, , same]) =>
-    alarms.filter(
-      (one) => has(causes, one) && (same === undefined || one.params[same[0]] === effect.params[same[1]]),
-    ),
-  )[0];
+/** While an incident is open, its stage explains these too. At other times they need a response of their own. */
+const INCIDENT_RULES: readonly Rule[] = [
+  ...RULES,
+  [STAGES, `${AFTERMATH} noQuorum noRedundancy panelUnreachable`],
+];
+
+const has = (codes: string, { code }: Alarm): boolean => codes.split(' ').includes(code);
+
+export const isStage = ({ cause }: AlarmGroup): boolean => has(STAGES, cause);
+
+/** Whether an incident that has ended lists this group as left to do. */
+export const isAftermath = ({ cause, severity }: AlarmGroup): boolean =>
+  severity === 'warning' && has(`${AFTERMATH} consoleOverride`, cause);
+
+function findCause(effect: Alarm, alarms: readonly Alarm[], rules: readonly Rule[]): Alarm | undefined {
+  return rules
+    .filter(([, effects]) => has(effects, effect))
+    .flatMap(([causes, , same]) =>
+      alarms.filter(
+        (one) => has(causes, one) && (same === undefined || one.params[same[0]] === effect.params[same[1]]),
+      ),
+    )[0];
 }
 
 /** Equal for the reports of one problem by several nodes. */
@@ -64,9 +89,13 @@ function problemOf({ code, params }: Alarm): string {
 }
 
 /** Returns the groups, critical ones first, and otherwise in the order of their first alarms. */
-export function groupAlarms(alarms: readonly Alarm[]): readonly AlarmGroup[] {
+export function groupAlarms(
+  alarms: readonly Alarm[],
+  incident?: SnapshotIncident | null,
+): readonly AlarmGroup[] {
+  const rules = incident?.endedWallMs === null ? INCIDENT_RULES : RULES;
   const rootOf = (alarm: Alarm): Alarm => {
-    const cause = findCause(alarm, alarms);
+    const cause = findCause(alarm, alarms, rules);
     return cause === undefined ? alarm : rootOf(cause);
   };
   const groups = new Map<string, AlarmGroup>();

@@ -46,7 +46,9 @@ spec('formats', (it) => {
       ['0 seconds', '0.05 seconds', '0.1 seconds', '12.35 seconds', '1 minutes'],
     );
     assert.equal(
-      [-1, 59, 1371, 3600, 3723, 90_000, 183_600].map((seconds) => spanText(seconds * 1000, (unit, count) => count + unit[0]!)),
+      [-1, 59, 1371, 3600, 3723, 90_000, 183_600].map((seconds) =>
+        spanText(seconds * 1000, (unit, count) => count + unit[0]!),
+      ),
       ['0s', '59s', '22m 51s', '1h', '1h 2m', '25h', '2d 3h'],
     );
     assert.equal(

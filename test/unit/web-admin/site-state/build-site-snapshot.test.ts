@@ -795,6 +795,19 @@ spec('site snapshot', (it) => {
     assert.equal(codes(withNotes(true, NOW)), [], 'a planned move raises no alarm');
     assert.equal(codes(withNotes(true, NOW, 1)), ['takenOver']);
   });
+
+  it('ends the alarm of a takeover with the failback, unless calls were lost', () => {
+    const note = { homeNodeId: 'a', generation: 2, kept: 12, tookMs: 340 };
+    const afterFailback = (lost: number): SiteSnapshot => {
+      const takeovers = [
+        { ...note, from: 'a', to: 'b', isPlanned: false, atWallMs: NOW - 60_000, lost },
+        { ...note, from: 'b', to: 'a', isPlanned: true, atWallMs: NOW, lost: 0 },
+      ];
+      const reported = control({ status: { ...control().status, takeovers } });
+      return siteSnapshot([snapshot('a'), snapshot('b', { control: reported }), snapshot('d')]);
+    };
+    assert.equal([0, 1].map(afterFailback).map(codes), [[], ['takenOver']]);
+  });
 });
 
 spec('status light', (it) => {

@@ -14,6 +14,23 @@ export const messages = {
   'overview.leaveWall': { en: 'Exit wallboard', zh: '退出大屏' },
   'alarm.open': { en: 'Open {page}', zh: '前往{page}' },
   'alarm.related': { en: 'Details and related alarms ({count})', zh: '详情及 {count} 条相关告警' },
+  'incident.consequences': { en: 'Details and consequences ({count})', zh: '详情及 {count} 项连带影响' },
+  'incident.calls.kept': {
+    en: 'All calls in progress were kept: {kept}.',
+    zh: '{kept} 路通话全部保持，没有中断。',
+  },
+  'incident.calls.lost': {
+    en: 'Calls dropped: {lost}. Calls kept: {kept}.',
+    zh: '{lost} 路通话中断，{kept} 路保持。',
+  },
+  'incident.calls.none': { en: 'No call was in progress on the failed node.', zh: '故障节点当时没有通话。' },
+  'incident.normal': { en: 'Back to normal', zh: '已恢复正常' },
+  'incident.over': { en: 'The outage is over', zh: '故障已结束' },
+  'incident.leftToDo': {
+    en: 'The outage is over. Left to do: {count}',
+    zh: '故障已结束，还有 {count} 项待处理',
+  },
+  'incident.lasted': { en: 'It ended at {time}, after {span}.', zh: '故障于 {time} 结束，历时 {span}。' },
   'overview.alarms': { en: 'Alarms', zh: '告警' },
   'overview.moreAlarms': { en: '{count} more alarms', zh: '另有 {count} 条告警' },
   'overview.moreQueues': {
@@ -131,8 +148,8 @@ export const messages = {
     zh: '院内节点全部离线：机房断电或广域网中断',
   },
   'alarm.primarySiteDown.next': {
-    en: 'Ask the hospital whether its phones work. If they do, only the WAN link needs repair. If not, restore power immediately; until then, or until it is promoted, the DR site answers emergency calls only.',
-    zh: '请先确认院内电话是否可用。如可用，只需修复广域网线路；如不可用，请立即恢复机房供电，在供电恢复或灾备站点接管之前，灾备站点仅受理急救来电。',
+    en: 'Telephone the hospital first, because a WAN outage looks the same. If its phones work, repair only the WAN. If they do not, promote the DR site now: until then it answers emergency calls only.',
+    zh: '请先致电医院核实，广域网中断时的现象与此相同。如院内电话可用，只需修复广域网；如不可用，请立即切换到灾备站点，切换之前灾备站点仅受理急救来电。',
   },
   'alarm.drServingAlone': {
     en: 'The DR site is serving the hospital; all on-premises nodes are unreachable',
@@ -144,8 +161,8 @@ export const messages = {
   },
   'alarm.drServing': { en: 'The DR site is serving the hospital', zh: '灾备站点已接管业务' },
   'alarm.drServing.next': {
-    en: 'Fail back once the on-premises nodes are healthy.',
-    zh: '院内节点恢复正常后，请执行回切。',
+    en: 'The on-premises nodes are returning, and catch up by themselves. Request the failback when Recovery shows them as ready.',
+    zh: '院内节点正在恢复并自动同步。“容灾”页显示可以回切后，请申请回切。',
   },
   'alarm.nodeOffline': { en: 'Node {node} is offline', zh: '节点 {node} 离线' },
   'alarm.nodeOffline.next': {
@@ -300,8 +317,8 @@ export const messages = {
     zh: '业务已从节点 {from} 切换到节点 {to}，耗时 {seconds} 秒：{kept} 路通话未中断，{lost} 路中断',
   },
   'alarm.takenOver.next': {
-    en: 'Check under Nodes that node {from} has recovered. This alarm clears after 15 minutes.',
-    zh: '请在“站点 → 状态与节点”页确认节点 {from} 是否已恢复。此告警 15 分钟后自动清除。',
+    en: 'Check under Nodes that node {from} has recovered. If calls were dropped, check that their callers have been called back. This alarm lasts at most 15 minutes.',
+    zh: '请在“站点 → 状态与节点”页确认节点 {from} 是否已恢复。如有通话中断，请确认已回拨来电者。此告警最多保留 15 分钟。',
   },
   'alarm.witnessOffline': { en: 'Witness {node} is offline', zh: '仲裁节点 {node} 离线' },
   'alarm.witnessOffline.next': {
@@ -454,8 +471,8 @@ export const messages = {
     zh: '中继 {trunk} 不可达（节点 {nodes}）',
   },
   'alarm.trunkDown.next': {
-    en: 'Calls use the remaining trunks. If another node reaches this trunk, check under Nodes that the affected node has its service address and its network. Otherwise contact the carrier.',
-    zh: '通话将改走其他中继。如其他节点可以连通该中继，请在“节点”页面检查受影响节点的虚拟IP和网络；否则请联系运营商。',
+    en: 'Calls use the remaining trunks. If another node reaches this trunk, check the network of the affected node. Otherwise contact the carrier.',
+    zh: '通话将改走其他中继。如其他节点可以连通该中继，请检查受影响节点的网络；否则请联系运营商。',
   },
   'alarm.phoneMediaBlocked': {
     en: 'Seat {party} cannot be heard: the firewall of node {node} drops audio from {address}',

@@ -8,7 +8,10 @@ export const messages = {
   'node.holds': { en: 'Service addresses', zh: '虚拟IP' },
   'node.holdsNone': { en: 'no address', zh: '无虚拟IP' },
   'node.seen': { en: 'last seen {time}', zh: '最后在线时间 {time}' },
-  'node.reconnecting': { en: 'The connection was interrupted. This page will reconnect and show the result.', zh: '连接已中断，本页面将自动重连并显示结果。' },
+  'node.reconnecting': {
+    en: 'The connection was interrupted. This page will reconnect and show the result.',
+    zh: '连接已中断，本页面将自动重连并显示结果。',
+  },
   'node.noBacklog': { en: 'all records saved', zh: '记录已全部入库' },
   'node.backlog': {
     en: 'unsaved records: {count} (oldest {age})',
@@ -128,12 +131,30 @@ export const messages = {
   'drain.start': { en: 'Drain', zh: '暂停接入' },
   'drain.stop': { en: 'Resume calls', zh: '恢复接入' },
   'drain.sure': { en: 'Drain node {node}?', zh: '确定暂停节点 {node} 接入新来电？' },
-  'drain.effect.diverted': { en: 'New calls go to node {node}. Active calls continue, and emergency calls are still accepted.', zh: '新来电将转到节点 {node}；现有通话和急救来电不受影响。' },
-  'drain.effect.alone': { en: 'This is the only node: the hospital would reject all new calls except emergency calls.', zh: '这是唯一的节点：除急救来电外，全院的新来电都将被拒绝。' },
-  'drain.effect.partnerOffline': { en: 'Node {node} is offline, so this node would go on accepting calls until it is back. Do not start maintenance.', zh: '节点 {node} 已离线，在其恢复之前本节点仍会接入新来电。请勿开始维护。' },
-  'drain.effect.partnerDraining': { en: 'Node {node} is already drained. With both drained, both would accept calls again. Resume calls on node {node} first.', zh: '节点 {node} 已暂停接入。两个节点都暂停时，两者都会重新接入来电。请先对节点 {node} 恢复接入。' },
-  'drain.effect.partnerFaulty': { en: 'Node {node} is not known to be working: new calls may fail, except emergency calls. Repair it first.', zh: '无法确认节点 {node} 工作正常：除急救来电外，新来电可能无法接通。请先修复该节点。' },
-  'drain.effect.partnerNoAddress': { en: 'Node {node} holds no service address: the hospital would reject all new calls except emergency calls. Move an address to it first.', zh: '节点 {node} 未持有虚拟IP：除急救来电外，全院的新来电都将被拒绝。请先将虚拟IP切换到该节点。' },
+  'drain.effect.diverted': {
+    en: 'New calls go to node {node}. Active calls continue, and emergency calls are still accepted.',
+    zh: '新来电将转到节点 {node}；现有通话和急救来电不受影响。',
+  },
+  'drain.effect.alone': {
+    en: 'This is the only node: the hospital would reject all new calls except emergency calls.',
+    zh: '这是唯一的节点：除急救来电外，全院的新来电都将被拒绝。',
+  },
+  'drain.effect.partnerOffline': {
+    en: 'Node {node} is offline, so this node would go on accepting calls until it is back. Do not start maintenance.',
+    zh: '节点 {node} 已离线，在其恢复之前本节点仍会接入新来电。请勿开始维护。',
+  },
+  'drain.effect.partnerDraining': {
+    en: 'Node {node} is already drained. With both drained, both would accept calls again. Resume calls on node {node} first.',
+    zh: '节点 {node} 已暂停接入。两个节点都暂停时，两者都会重新接入来电。请先对节点 {node} 恢复接入。',
+  },
+  'drain.effect.partnerFaulty': {
+    en: 'Node {node} is not known to be working: new calls may fail, except emergency calls. Repair it first.',
+    zh: '无法确认节点 {node} 工作正常：除急救来电外，新来电可能无法接通。请先修复该节点。',
+  },
+  'drain.effect.partnerNoAddress': {
+    en: 'Node {node} holds no service address: the hospital would reject all new calls except emergency calls. Move an address to it first.',
+    zh: '节点 {node} 未持有虚拟IP：除急救来电外，全院的新来电都将被拒绝。请先将虚拟IP切换到该节点。',
+  },
   'drain.done': { en: 'Node updated', zh: '操作成功' },
 
   'restart.choose': { en: 'Restart service', zh: '重启服务' },
@@ -143,7 +164,10 @@ export const messages = {
     en: 'Active calls continue and queued callers keep their position. This node connects no new calls for about 2 seconds; emergency calls go through the partner.',
     zh: '现有通话不受影响，排队位置保留。约 2 秒内本节点不接通新来电，急救来电由对端节点接入。',
   },
-  'restart.effect.callsAlone': { en: 'Active calls continue and queued callers keep their position. No partner is available: for about 2 seconds no new call is connected, and emergency calls go to the external number.', zh: '现有通话不受影响，排队位置保留。当前没有可用的对端节点：约 2 秒内无法接通新来电，急救来电将转至外部号码。' },
+  'restart.effect.callsAlone': {
+    en: 'Active calls continue and queued callers keep their position. No partner is available: for about 2 seconds no new call is connected, and emergency calls go to the external number.',
+    zh: '现有通话不受影响，排队位置保留。当前没有可用的对端节点：约 2 秒内无法接通新来电，急救来电将转至外部号码。',
+  },
   'restart.effect.sip-engine': {
     en: 'Active calls continue. Phones on this node cannot dial or hang up for about 2 seconds.',
     zh: '现有通话不受影响。约 2 秒内本节点的话机无法拨号或挂机。',
@@ -203,8 +227,14 @@ export const messages = {
   'move.switchOver': { en: 'Switch over', zh: '切换' },
   'move.failBack': { en: 'Fail back', zh: '回切' },
   'move.sure': { en: 'Move this service address to node {node}?', zh: '确定将此虚拟IP切换到节点 {node}？' },
-  'move.effect.seamless': { en: 'Active calls continue without packet loss.', zh: '计划内切换不丢包，通话不中断。' },
-  'move.effect.partnerDraining': { en: 'Active calls continue, but node {node} is drained: it would reject new calls to this address, except emergency calls.', zh: '通话不中断，但节点 {node} 已暂停接入：除急救来电外，呼叫此地址的新来电将被拒绝。' },
+  'move.effect.seamless': {
+    en: 'Active calls continue without packet loss.',
+    zh: '计划内切换不丢包，通话不中断。',
+  },
+  'move.effect.partnerDraining': {
+    en: 'Active calls continue, but node {node} is drained: it would reject new calls to this address, except emergency calls.',
+    zh: '通话不中断，但节点 {node} 已暂停接入：除急救来电外，呼叫此地址的新来电将被拒绝。',
+  },
   'move.effect.notReady': { en: 'Node {node} cannot take calls now.', zh: '节点 {node} 目前无法接管通话。' },
   'move.done': { en: 'The service address is on node {node}', zh: '虚拟IP已切换到节点 {node}' },
 

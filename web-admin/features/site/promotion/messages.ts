@@ -31,7 +31,7 @@ export const messages = {
   'promotion.node.catchingUp': { en: 'Catching up', zh: '正在同步' },
   'promotion.node.replica': { en: 'In sync; ready for failback', zh: '已同步，可以回切' },
   'promotion.node.voter': { en: 'Running', zh: '运行中' },
-  'promotion.silentFor': { en: 'for {seconds} s', zh: '已持续 {seconds} 秒' },
+  'promotion.silentFor': { en: 'for {span}', zh: '已持续 {span}' },
   'promotion.store': { en: 'Store', zh: '数据库' },
   'promotion.quorum': { en: 'Has a quorum', zh: '已达到法定多数' },
   'promotion.noQuorum': { en: 'No quorum', zh: '未达到法定多数' },
@@ -43,8 +43,8 @@ export const messages = {
     zh: '副本已同步，只会缺少切换前最后时刻的写入。',
   },
   'promotion.lossSince': {
-    en: 'The replica was last in sync {seconds} s ago. Anything that the primary site wrote since then is missing until its nodes return.',
-    zh: '副本最后一次同步在 {seconds} 秒前。此后主站点的写入将缺失，直到其节点恢复。',
+    en: 'The replica was last in sync {span} ago. Anything that the primary site wrote since then is missing until its nodes return.',
+    zh: '副本最后一次同步在 {span}前。此后主站点的写入将缺失，直到其节点恢复。',
   },
   'promotion.lossUnknown': {
     en: 'Unknown: the replica has not been in sync since the DR node started.',
@@ -86,8 +86,8 @@ export const messages = {
     zh: '主站点的节点恢复后会自动同步。全部就绪后，请选择话务较少的时段回切。',
   },
   'promotion.notRejoined': {
-    en: 'A node of the primary site is not ready for failback; its state is shown above. Start or replace the node, restore the WAN, and wait until it has caught up.',
-    zh: '主站点有节点尚不能回切，其状态见上方。请启动或更换该节点、恢复广域网，并等待其同步。',
+    en: 'A node of the primary site is not ready for failback. Start or replace the node, restore the WAN, and wait until it has caught up.',
+    zh: '主站点有节点尚不能回切。请启动或更换该节点、恢复广域网，并等待其同步。',
   },
   'promotion.ask.promote': { en: 'Request promotion', zh: '申请切换' },
   'promotion.ask.promoteOverride': { en: 'Request promotion with override', zh: '申请强制切换' },

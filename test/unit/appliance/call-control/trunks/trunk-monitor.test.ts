@@ -52,6 +52,27 @@ spec('trunk monitor', (it) => {
     assert.ok(watch.list()[0]?.isUntrusted, 'the reason is known at the first miss');
   });
 
+  it('knows nothing of a silent trunk while the node has no address, and counts misses anew afterwards', async (t) => {
+    const clock = new FakeClock();
+    let hasAddress = false;
+    const watch = new TrunkMonitor({
+      trunks: telephony.trunks.slice(0, 1),
+      signalling: { probe: () => Promise.resolve({ status: 408, isUntrusted: false }) },
+      hasAddress: () => hasAddress,
+      clock,
+      log: openLog({ name: 'test', level: 'silent' }),
+    });
+    t.defer(() => watch.stop());
+    watch.start();
+    await clock.advance(0);
+    const states = [];
+    for (hasAddress of [false, false, false, true, true, false]) {
+      await clock.advance(telephony.trunks[0]!.optionsEverySeconds * 1000);
+      states.push(watch.list()[0]?.isUp);
+    }
+    assert.equal(states, [undefined, undefined, undefined, undefined, false, undefined]);
+  });
+
   it("reports the primary site's dedicated line as down only once the DR node serves", async () => {
     const clock = new FakeClock();
     let isStandby = true;

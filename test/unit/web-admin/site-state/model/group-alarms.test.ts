@@ -1,7 +1,7 @@
 import { ALARM_CODES } from '#test/support/panel/alarm-codes.js';
 import { assert, spec } from '#test/support/spec.js';
 import { groupAlarms } from '#web-admin/site-state/model/group-alarms.js';
-import type { Alarm } from '#web-admin/site-state/site-snapshot.js';
+import type { Alarm, SnapshotIncident } from '#web-admin/site-state/site-snapshot.js';
 
 /** Reads `code name=value`. An exclamation mark after the code makes the alarm critical. */
 function parseAlarm(alarmId: string): Alarm {
@@ -39,7 +39,12 @@ const CASES: Readonly<Record<string, readonly (readonly string[])[]>> = {
       'storeBehind node=d',
       'business.businessNoStore node=d',
       'vault.unreachable node=v',
+      'testsOverdue',
+      'testCallFails! trunk=main',
     ],
+  ],
+  'one node back while the DR site serves': [
+    ['drServing', 'fenced! node=a', 'nodeOffline! node=b', 'addressFailedOver homeNodeId=b'],
   ],
   'a server room on battery': [['upsOnBattery node=a', 'upsOnBattery node=b']],
   'a battery that runs out': [['upsBatteryCritical! node=a', 'upsOnBattery node=a'], ['upsOnBattery node=b']],
@@ -76,8 +81,12 @@ const CASES: Readonly<Record<string, readonly (readonly string[])[]>> = {
   'a DR outage, which does not explain the pair': [['noRedundancy! node=a'], ['drOffline node=d']],
 };
 
-const idsOf = (alarms: readonly Alarm[]): string[][] =>
-  groupAlarms(alarms).map(({ cause, related }) => [cause, ...related].map(({ alarmId }) => alarmId));
+const OPEN = { scope: 'node', sinceWallMs: 0, endedWallMs: null, calls: null } as const;
+
+const idsOf = (alarms: readonly Alarm[], incident?: SnapshotIncident): string[][] =>
+  groupAlarms(alarms, incident).map(({ cause, related }) =>
+    [cause, ...related].map(({ alarmId }) => alarmId),
+  );
 
 spec('grouping alarms by cause', (it) => {
   for (const [name, groups] of Object.entries(CASES))
@@ -86,6 +95,13 @@ spec('grouping alarms by cause', (it) => {
       assert.equal(idsOf(alarms), groups);
       assert.is(groupAlarms(alarms.toReversed()).length, groups.length);
     });
+
+  it('folds what a returning node still lacks only while its incident is open', () => {
+    const own = ['addressFailedOver homeNodeId=a', 'notReplicated node=a', 'storeBehind node=a', 'workHeld'];
+    const alarms = [...own, 'diskFailing node=a'].map(parseAlarm);
+    assert.equal(idsOf(alarms, OPEN), [own, ['diskFailing node=a']]);
+    assert.is(idsOf(alarms, { ...OPEN, endedWallMs: 1 }).length, alarms.length);
+  });
 
   it('puts a group first and makes it critical if only a related alarm is', () => {
     const alarms = [
@@ -106,8 +122,8 @@ spec('grouping alarms by cause', (it) => {
     );
     for (let percent = 100; percent > 0; percent -= 2) {
       const alarms = all.filter(() => t.rng.fraction() < percent / 100);
-      assert.equal(idsOf(alarms).flat().sort(), alarms.map(({ alarmId }) => alarmId).sort());
-      for (const { cause, related } of groupAlarms(alarms))
+      assert.equal(idsOf(alarms, OPEN).flat().sort(), alarms.map(({ alarmId }) => alarmId).sort());
+      for (const { cause, related } of groupAlarms(alarms, OPEN))
         assert.not.ok(related.some(({ code }) => /emergency/i.test(code) && code !== cause.code));
     }
   });

@@ -83,7 +83,8 @@ export interface Incident extends AlarmGroup {
 /** Returns the groups of the alarms that the user can act on. */
 export function useIncidents(): readonly Incident[] {
   const alarms = useLivePart(({ snapshot }) => snapshot?.alarms) ?? [];
-  const groups = groupAlarms(alarmsFor(useSite().account, alarms));
+  const incident = useLivePart(({ snapshot }) => snapshot?.incident);
+  const groups = groupAlarms(alarmsFor(useSite().account, alarms), incident);
   const { data: open = [] } = useApi('GET /api/alerts/open', {
     enabled: groups.length > 0,
     refetchInterval: REFRESH_MS,

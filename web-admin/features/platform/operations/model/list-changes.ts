@@ -80,7 +80,11 @@ export function listUnmerged(tables: readonly Rows[], find: FindText): readonly 
 
 /** Returns the items of a step's finding, or undefined if the finding is no such list. */
 export function findChanges(name: string, value: string, find: FindText): readonly Change[] | undefined {
-  if (name.endsWith('Configs')) return value.split(', ').filter(Boolean).map((kind) => describe(kind, find));
+  if (name.endsWith('Configs'))
+    return value
+      .split(', ')
+      .filter(Boolean)
+      .map((kind) => describe(kind, find));
   if (name !== 'unmergedRows') return undefined;
   // A failback stores `a: alerts 8 (key, key); b: accounts 1 (key)`.
   return [...value.matchAll(/(\w+): (\w+) (\d+) \((.*?)\)(?:; |$)/g)].flatMap(

@@ -68,13 +68,20 @@ function StepList({ steps }: { readonly steps: readonly StepRecord[] }): ReactNo
     const plain = Object.entries(step.findings ?? {}).filter(
       ([name, value]) => findChanges(name, String(value), texts.find) === undefined,
     );
-    const { state, title, duration, findings, failure } = describeStep({ ...step, findings: Object.fromEntries(plain) }, texts);
+    const { state, title, duration, findings, failure } = describeStep(
+      { ...step, findings: Object.fromEntries(plain) },
+      texts,
+    );
     const isIdle = hasRestoredNothing(step, steps);
     return {
       title,
       subTitle: (
         <span style={{ whiteSpace: 'nowrap' }}>
-          {state === 'undone' || state === 'undoFailed' ? t(`stepState.${state}`) : isIdle ? t('operation.nothingRestored') : duration}
+          {state === 'undone' || state === 'undoFailed'
+            ? t(`stepState.${state}`)
+            : isIdle
+              ? t('operation.nothingRestored')
+              : duration}
         </span>
       ),
       status: STEP_STATUS[isIdle ? 'pending' : state],

@@ -34,7 +34,11 @@ function useDisruptiveAction() {
 }
 
 /** Moves an address that `node` holds to its partner. */
-export function MoveButton({ node, snapshot, homeNodeId }: Props & { readonly homeNodeId: string }): ReactNode {
+export function MoveButton({
+  node,
+  snapshot,
+  homeNodeId,
+}: Props & { readonly homeNodeId: string }): ReactNode {
   const t = useTexts();
   const { isBusy, run } = useDisruptiveAction();
   const to = findPartner(node, snapshot)?.nodeId;
@@ -48,7 +52,8 @@ export function MoveButton({ node, snapshot, homeNodeId }: Props & { readonly ho
         <SmallButton disabled>{label}</SmallButton>
       </Tooltip>
     );
-  const move = () => callApi('POST /api/addresses/:homeNodeId/move', { params: { homeNodeId }, body: { to } });
+  const move = () =>
+    callApi('POST /api/addresses/:homeNodeId/move', { params: { homeNodeId }, body: { to } });
   return (
     <ConfirmButton
       size="small"

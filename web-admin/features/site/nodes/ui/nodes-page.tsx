@@ -181,7 +181,9 @@ function NodeCard({
           <SmallButton type="primary" href={`#/nodes/${node.nodeId}`}>
             {t('common.details')}
           </SmallButton>
-          {node.isControlReachable && node.location === 'site' ? <DrainButton node={node} snapshot={snapshot} /> : null}
+          {node.isControlReachable && node.location === 'site' ? (
+            <DrainButton node={node} snapshot={snapshot} />
+          ) : null}
           {node.state === 'fresh' ? <RestartButton node={node} snapshot={snapshot} /> : null}
         </Space>
       ) : null}

@@ -7,6 +7,9 @@ import { useLivePart } from '#web-admin/ui/live.ts';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { listUnmerged } from '../../../platform/operations/model/list-changes.ts';
+import { ChangeLinks } from '../../../platform/operations/ui/change-links.tsx';
+import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
 import { OperationPreview, OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
 import type { PromotionView } from '../schemas.ts';
 import { HeldWork } from './held-work.tsx';
@@ -25,32 +28,30 @@ const seconds = (ms: number): string => String(Math.round(ms / 1000));
 const isSilent = ({ nodes }: PromotionView): boolean => nodes.every(({ state }) => state === 'silent');
 
 function PrimaryNode({ node }: { readonly node: PromotionView['nodes'][number] }): ReactNode {
-  const t = useTexts();
+  const { t, span } = useTranslator();
+  const { find } = useOperationTexts();
   const { state, silentMs, problem, mergedRows, unmerged } = node;
   return (
     <div>
       <Tag color={STATE_COLORS[state] ?? 'gold'}>{t(`promotion.node.${state}`)}</Tag>{' '}
-      {state === 'silent' && silentMs !== null
-        ? t('promotion.silentFor', { seconds: seconds(silentMs) })
-        : ''}
+      {state === 'silent' && silentMs !== null ? t('promotion.silentFor', { span: span(silentMs) }) : ''}
       {mergedRows > 0 ? t('finding.mergedRows', { value: String(mergedRows) }) : ''}
       {problem === null ? null : <div role="alert">{t('promotion.nodeProblem', { problem })}</div>}
-      {unmerged.map(({ table, count, keys }) => (
-        <div key={table}>
-          {t('finding.unmergedRows', { value: `${table} ${String(count)} (${keys.join(', ')})` })}
+      {unmerged.length > 0 && (
+        <div>
+          {t('finding.unmergedRows', { value: '' })}
+          <ChangeLinks changes={listUnmerged(unmerged, find)} />
         </div>
-      ))}
+      )}
     </div>
   );
 }
 
 function Evidence({ view }: Props): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t, dateTime, span } = useTranslator();
   const { nodes, hasQuorum, storeProblem, outOfSyncMs, newestCallWallMs, action } = view;
   const lossText =
-    outOfSyncMs === null
-      ? t('promotion.lossUnknown')
-      : t('promotion.lossSince', { seconds: seconds(outOfSyncMs) });
+    outOfSyncMs === null ? t('promotion.lossUnknown') : t('promotion.lossSince', { span: span(outOfSyncMs) });
   const loss = [
     { label: t('promotion.loss'), children: hasQuorum ? t('promotion.lossInSync') : lossText },
     {
@@ -120,6 +121,12 @@ function Details({ view }: Props): ReactNode {
   const { phase, action, clockErrorMs, operationId } = view;
   const isSiteSilent = phase === 'waiting' && isSilent(view);
   const severity = phase === 'waiting' ? 'success' : 'warning';
+  const evidence = <Evidence key="evidence" view={view} />;
+  const result = operationId !== null && (
+    <Card key="result" size="small" className="gap-below" title={t('promotion.latest')}>
+      <OperationProgress isFolded operationId={operationId} />
+    </Card>
+  );
   return (
     <>
       <Notice
@@ -129,18 +136,14 @@ function Details({ view }: Props): ReactNode {
       {clockErrorMs === 0 ? null : (
         <Notice type="warning" title={t('promotion.clock', { seconds: seconds(clockErrorMs) })} />
       )}
+      {/* The next step and the result come first, so that both are in view on a small screen. */}
       <Row gutter={16}>
         <Col xs={24} lg={12}>
-          <Evidence view={view} />
           {phase === 'promoting' ? null : <Decision view={view} />}
+          <Trunks view={view} />
         </Col>
         <Col xs={24} lg={12}>
-          <Trunks view={view} />
-          {operationId !== null && (
-            <Card size="small" className="gap-below" title={t('promotion.latest')}>
-              <OperationProgress isFolded operationId={operationId} />
-            </Card>
-          )}
+          {isSiteSilent ? [evidence, result] : [result, evidence]}
           <Fold title={t('promotion.plan')}>
             <OperationPreview kind={action === 'failback' ? 'failback' : 'promotion'} params={{}} />
           </Fold>
@@ -150,11 +153,13 @@ function Details({ view }: Props): ReactNode {
   );
 }
 
-/** Returns whether the site has left standby, or a request waits for its second person. */
+/** Returns whether the primary site is lost or has just recovered, or a request waits for its second person. */
 export function useIsPromotionUrgent(enabled: boolean): boolean {
   const { data: view } = useApi('GET /api/promotion', { enabled, refetchInterval: POLL_INTERVAL_MS });
   const isDown = useLivePart(
-    ({ snapshot }) => snapshot?.alarms.some(({ code }) => code === 'primarySiteDown') === true,
+    ({ snapshot }) =>
+      snapshot?.incident?.scope === 'site' ||
+      snapshot?.alarms.some(({ code }) => code === 'primarySiteDown') === true,
   );
   const { data: approvals = [] } = useApprovals(enabled);
   const isRequested = approvals.some(({ kind, state }) => state === 'pending' && DR_ACTIONS.includes(kind));
@@ -170,12 +175,12 @@ export function Promotion({
   const { data: view } = query;
   return (
     <>
-      {/* The store is down while it is being promoted. */}
-      {view !== undefined && (view.epoch > 0 || hasHeld) && view.phase !== 'promoting' && <HeldWork />}
       <Fold title={t('promotion.title')} isWanted={isWanted}>
         <QueryResult query={query}>{(known) => <Details view={known} />}</QueryResult>
         <TwoPeopleHelp />
       </Fold>
+      {/* The store is down while it is being promoted. */}
+      {view !== undefined && (view.epoch > 0 || hasHeld) && view.phase !== 'promoting' && <HeldWork />}
     </>
   );
 }

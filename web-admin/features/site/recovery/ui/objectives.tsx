@@ -72,7 +72,8 @@ function Objective({ name, current }: Pick<Props, 'current'> & { readonly name: 
   const { [name]: proof, targets } = query.data;
   const target = targets[`${name}Seconds`];
   const excessMs = name === 'rpo' ? findExcessLag({ storeMs, recordingsMs }, target) : undefined;
-  const verdict = excessMs === undefined ? decideVerdict(proof, target, name === 'rpo' ? storeMs : undefined) : 'lagging';
+  const verdict =
+    excessMs === undefined ? decideVerdict(proof, target, name === 'rpo' ? storeMs : undefined) : 'lagging';
   const proved = proof === null ? t('recovery.neverProved') : seconds(Math.ceil(proof.ms / 100) / 10);
   const save = (values: Targets, version: string) =>
     callApi('POST /api/recovery/targets', { body: { ...values, version: Number(version) } });

@@ -17,7 +17,8 @@ const CHINESE = textsOf(zh, 'Asia/Shanghai');
 const ENGLISH = textsOf(en, 'Asia/Shanghai');
 
 spec('the result of a restore or a merge', (it) => {
-  const describe = (findings: Findings) => describeStep({ id: 'x', state: 'done', findings }, ENGLISH).findings.join();
+  const describe = (findings: Findings) =>
+    describeStep({ id: 'x', state: 'done', findings }, ENGLISH).findings.join();
 
   it('names the restored settings, each with its page', () => {
     assert.equal(findChanges('restoredConfigs', 'clinic-map, routing, of-a-later-release', CHINESE.find), [
@@ -30,17 +31,25 @@ spec('the result of a restore or a merge', (it) => {
 
   it('names the rows that a merge has left for review, without their keys', () => {
     const unmergedRows = 'a: alerts 8 (b-myoj1f4s-0, b-x (1)); b: config_versions 3 (routing/7, routing/8)';
-    assert.match(describe({ unmergedRows }), /: Alarm history \(8\) on node A \/ Routing on node B \/ Settings \(1\) on node B$/);
+    assert.match(
+      describe({ unmergedRows }),
+      /: Alarm history \(8\) on node A \/ Routing on node B \/ Settings \(1\) on node B$/,
+    );
   });
 
   it('has a name and a page for every table that a merge can list, and for the configuration of calls', () => {
-    const listed = TABLES.filter(({ merge }) => merge === 'review' || (merge !== 'ignore' && merge.isListed !== undefined));
+    const listed = TABLES.filter(
+      ({ merge }) => merge === 'review' || (merge !== 'ignore' && merge.isListed !== undefined),
+    );
     const rows = listed.map(({ name }) => ({
       table: name,
       count: 1,
       keys: name === 'config_versions' ? CALL_KINDS : ['key'],
     }));
-    assert.equal(listUnmerged(rows, CHINESE.find).filter(({ text, route }) => route === undefined || /[a-z]/.test(text)), []);
+    assert.equal(
+      listUnmerged(rows, CHINESE.find).filter(({ text, route }) => route === undefined || /[a-z]/.test(text)),
+      [],
+    );
   });
 
   for (const [id, findings, expected] of [
@@ -60,7 +69,8 @@ spec('the result of a restore or a merge', (it) => {
 
   it('ticks the step that applies the site settings only if some were restored', () => {
     const apply = { id: 'applySiteSettings', state: 'done' } as const;
-    const after = (findings: Findings) => hasRestoredNothing(apply, [{ id: 'restoreSiteSettings', state: 'done', findings }, apply]);
+    const after = (findings: Findings) =>
+      hasRestoredNothing(apply, [{ id: 'restoreSiteSettings', state: 'done', findings }, apply]);
     assert.equal([after({}), after({ restoredSiteSettings: 'ldap' })], [true, false]);
   });
 });

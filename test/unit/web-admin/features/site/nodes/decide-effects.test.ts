@@ -19,11 +19,31 @@ const CASES: Readonly<Record<string, readonly [State, string, string, boolean]>>
   'a healthy pair': [{}, 'diverted', 'seamless', true],
   'a single node': [{ b: null }, 'alone', 'notReady', false],
   'a drained partner': [{ b: { isDraining: true } }, 'partnerDraining', 'partnerDraining', true],
-  'two drained nodes': [{ a: { isDraining: true }, b: { isDraining: true } }, 'partnerDraining', 'seamless', true],
-  'a dead partner': [{ a: { isLinked: false }, b: { isControlReachable: false } }, 'partnerOffline', 'notReady', false],
+  'two drained nodes': [
+    { a: { isDraining: true }, b: { isDraining: true } },
+    'partnerDraining',
+    'seamless',
+    true,
+  ],
+  'a dead partner': [
+    { a: { isLinked: false }, b: { isControlReachable: false } },
+    'partnerOffline',
+    'notReady',
+    false,
+  ],
   'a lost link between the nodes': [{ a: { isLinked: false } }, 'partnerOffline', 'notReady', true],
-  'a partner without its SIP engine': [{ b: { isEngineReachable: false } }, 'partnerFaulty', 'notReady', false],
-  'a partner without its media relay': [{ b: { isMediaReachable: false } }, 'partnerFaulty', 'notReady', false],
+  'a partner without its SIP engine': [
+    { b: { isEngineReachable: false } },
+    'partnerFaulty',
+    'notReady',
+    false,
+  ],
+  'a partner without its media relay': [
+    { b: { isMediaReachable: false } },
+    'partnerFaulty',
+    'notReady',
+    false,
+  ],
   'a partner without an address': [{ holdsBoth: true }, 'partnerNoAddress', 'seamless', true],
 };
 
@@ -36,6 +56,9 @@ spec("the confirmation of a node's command", (it) => {
         nodes: [node, ...(b === null ? [] : [{ ...nodes[1]!, ...b }]), ...nodes.slice(2)],
         addresses: addresses.map((one) => (holdsBoth && one.holder === 'b' ? { ...one, holder: 'a' } : one)),
       };
-      assert.equal([decideDrainEffect(node, site), decideMoveEffect(node, site), hasEmergencyCover(node, site)], expected);
+      assert.equal(
+        [decideDrainEffect(node, site), decideMoveEffect(node, site), hasEmergencyCover(node, site)],
+        expected,
+      );
     });
 });

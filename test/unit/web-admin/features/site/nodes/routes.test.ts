@@ -1,7 +1,12 @@
 /** Tests operator commands: each must reach the responsible node and be recorded in the audit log. */
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { waitFor } from '#test/support/wait.js';
-import { EMPTY_CONTROL, panelWith, type OpenedPanel , type PanelSetup } from '#test/support/panel/open-panel.js';
+import {
+  EMPTY_CONTROL,
+  panelWith,
+  type OpenedPanel,
+  type PanelSetup,
+} from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const openPanel = panelWith('addresses', 'calls', 'nodes');
@@ -90,20 +95,32 @@ spec('node commands', (it) => {
     const asked = { service: 'node', method: 'move', params: { homeNodeId: 'a' } };
     assert.equal(await sendCommand(panel, '/api/addresses/a/move', { to: 'b' }), [200, asked]);
     assert.equal(auditOf(panel), [['addressMoved', 'a', 'done']]);
-    for (const [home, to] of [['a', 'd'], ['a', 'z'], ['d', 'a']])
-      assert.equal(await sendCommand(panel, `/api/addresses/${home}/move`, { to }), [404], `${home} to ${to}`);
+    for (const [home, to] of [
+      ['a', 'd'],
+      ['a', 'z'],
+      ['d', 'a'],
+    ])
+      assert.equal(
+        await sendCommand(panel, `/api/addresses/${home}/move`, { to }),
+        [404],
+        `${home} to ${to}`,
+      );
     assert.equal(await sendCommand(panel, '/api/addresses/a/move', {}), [400]);
   });
 
   it('accept a repeated move without moving the address back, and report a move that is refused', async () => {
     const refusal = requestErrors.PANEL_CONFLICT({ what: 'the address' });
     const panel = await openWatching({
-      serve: (_, method) => (method === 'move' ? Promise.reject(refusal) : Promise.resolve(EMPTY_CONTROL[method])),
+      serve: (_, method) =>
+        method === 'move' ? Promise.reject(refusal) : Promise.resolve(EMPTY_CONTROL[method]),
     });
     const asked = { service: 'b node', method: 'move', params: { homeNodeId: 'a' } };
     assert.equal(await sendCommand(panel, '/api/addresses/a/move', { to: 'a' }), [200, asked]);
     const refused = sendCommand(panel, '/api/addresses/a/move', { to: 'b' });
-    await waitFor('the second move is sent', () => panel.commands.filter(({ method }) => method === 'move').length === 2);
+    await waitFor(
+      'the second move is sent',
+      () => panel.commands.filter(({ method }) => method === 'move').length === 2,
+    );
     await panel.clock.advance(5000);
     assert.is((await refused)[0], 409);
     assert.equal(auditOf(panel), []);

@@ -1,7 +1,11 @@
 import type { Operation } from '#ops/runner/plan.js';
 import { cases } from '#test/support/cases.js';
 import { measuredRun as run } from '#test/support/panel/measured-run.js';
-import { decideVerdict, findExcessLag, findProof } from '#web-admin/features/site/recovery/model/decide-objective.js';
+import {
+  decideVerdict,
+  findExcessLag,
+  findProof,
+} from '#web-admin/features/site/recovery/model/decide-objective.js';
 
 const PROOF = { ms: 36_000, kind: 'shadow', wallMs: 200, hasFailedSince: false, isOld: false };
 
@@ -40,9 +44,13 @@ cases('the verdict on an objective', (given: Parameters<typeof decideVerdict>) =
   ['is not met while the lag cannot be measured', [PROOF, 60, null], 'unmeasured'],
 ]);
 
-cases('the lag above the target of the RPO', (given: Parameters<typeof findExcessLag>) => findExcessLag(...given), [
-  ['is absent at the target', [{ storeMs: 60_000, recordingsMs: 0 }, 60], undefined],
-  ['is absent without a target', [{ storeMs: 900_000, recordingsMs: 0 }, null], undefined],
-  ['is that of the database', [{ storeMs: 61_000, recordingsMs: null }, 60], 61_000],
-  ['is that of the recordings, if it is longer', [{ storeMs: 61_000, recordingsMs: 99_000 }, 60], 99_000],
-]);
+cases(
+  'the lag above the target of the RPO',
+  (given: Parameters<typeof findExcessLag>) => findExcessLag(...given),
+  [
+    ['is absent at the target', [{ storeMs: 60_000, recordingsMs: 0 }, 60], undefined],
+    ['is absent without a target', [{ storeMs: 900_000, recordingsMs: 0 }, null], undefined],
+    ['is that of the database', [{ storeMs: 61_000, recordingsMs: null }, 60], 61_000],
+    ['is that of the recordings, if it is longer', [{ storeMs: 61_000, recordingsMs: 99_000 }, 60], 99_000],
+  ],
+);
