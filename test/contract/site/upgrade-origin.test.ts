@@ -56,7 +56,7 @@ spec('the origin of an upgrade', (it) => {
     };
     assert.match(
       install('1.2.0+20261231000000'),
-      /^1 .*Upgrade the site to 1\.3 first\. Nothing was changed/,
+      /^1 .*Install the site again, and restore its backup\. Nothing was changed/,
     );
     assert.equal([install('1.3.0+1'), install('1.10.0+1'), install('1.2.0+1', false)], ['0', '0', '0']);
   });

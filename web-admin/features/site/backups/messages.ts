@@ -127,7 +127,7 @@ export const messages = {
   },
   'findingValue.confirmConnections': {
     en: 'SMS, HIS interfaces, web chat and scheduled reports are off after the restore; check their addresses and switch them on',
-    zh: '恢复后短信、HIS 接口、网页咨询和定时报表均处于停用状态，请核对地址后重新启用',
+    zh: '恢复后短信、HIS 接口、在线咨询和定时报表均处于停用状态，请核对地址后重新启用',
   },
   'finding.restoredSiteSettings': { en: 'As in the backup: {value}', zh: '已与备份一致：{value}' },
   'finding.keptSiteSettings': {
