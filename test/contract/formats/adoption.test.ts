@@ -204,7 +204,7 @@ spec('the unsealed rows of a store', { deadlineMs: DEADLINE_MS }, (it) => {
       formerKey,
       nowWallMs: Date.now(),
     });
-    const rowsOf = (name: string) => versions.flatMap(({ table, row }) => (table === name ? row! : []));
+    const rowsOf = (name: string) => versions.filter(({ table }) => table === name).map(({ row }) => row!);
     const find = (name: string) =>
       rowsOf('accounts')
         .map(accountOf)
