@@ -150,13 +150,6 @@ export const configHints = defineHints('config', {
   backupTrunks: { en: 'Choose among the backup trunks.', zh: '请从备用中继中选择。' },
   optionalPrompt: { en: 'Choose a prompt, or leave it empty.', zh: '请选择提示音，或留空。' },
 
-  questionnaireId: {
-    en: 'Enter an ID for the questionnaire using a-z, 0-9 and "-", starting with a letter.',
-    zh: '问卷编号只能用 a-z、0-9 和“-”，以字母开头。',
-  },
-  surveyQuestions: { en: 'List 1 to 10 questions.', zh: '请设置 1 至 10 道题。' },
-  surveyChannel: { en: 'Choose a survey channel.', zh: '请选择调查方式。' },
-  existingQuestionnaire: { en: 'Choose an existing questionnaire.', zh: '请选择已有的问卷。' },
   surveyHosting: { en: 'Choose where the survey form runs.', zh: '请选择问卷页面的部署位置。' },
   surveyUrl: {
     en: 'Enter the address that patients open, such as https://survey.example.org/hospital.',
@@ -167,7 +160,6 @@ export const configHints = defineHints('config', {
     zh: '请填写问卷服务的访问密钥。地址变更后须重新填写。',
   },
   surveyLinks: { en: 'Give the settings of the SMS links.', zh: '请提供短信链接的设置。' },
-  questionnaires: { en: 'Keep 1 to 20 questionnaires.', zh: '请保留 1 至 20 份问卷。' },
 
   queueStrategy: {
     en: 'Use "longestIdle", "fewestCalls" or "ringAll".',

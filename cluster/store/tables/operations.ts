@@ -10,6 +10,10 @@ export const OPERATION_START = "iif(json_valid(record), record ->> 'startedWallM
 /** Returns a row while any operation is under way. */
 export const RUNNING_OPERATION = "SELECT 1 FROM operations WHERE state IN ('running', 'undoing') LIMIT 1";
 
+/** Returns a row until the last node has switched to the new release, or back. */
+export const RUNNING_UPGRADE =
+  "SELECT 1 FROM operations o WHERE o.state IN ('running', 'undoing') AND o.kind = 'upgrade'";
+
 export const OPERATIONS_TABLES = defineTables({
   baseline: [
     `CREATE TABLE operations (

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import { readChatSettings, saveChatSettings } from '#appliance/business/channels/chat/index.js';
 import { readFollowUpSettings, readSurveySettings } from '#appliance/business/channels/programmes/index.js';
+import type { Plan } from '#appliance/business/channels/programmes/schemas.js';
 import { readSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { formQuestionsOf } from '#appliance/business/channels/programmes/after-contact/survey-links.js';
 import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
@@ -17,7 +18,7 @@ import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { CLINIC_CONTRACT } from '#cluster/contracts/clinic-cancellations.js';
 import { createAnswerKeys, findDecryptedAnswers, hashToken } from '#cluster/rules/surveys/answers.js';
-import { DEFAULT_SURVEY_SETTINGS } from '#cluster/rules/surveys/model/default-surveys.js';
+import { STANDARD_SURVEY } from '#appliance/business/channels/programmes/model/inherited-surveys.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
@@ -61,7 +62,11 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
   }
 
   async function save(): Promise<void> {
-    await pages.submit('**/api/surveys/settings', () => click('Save'));
+    await pages.submit('**/api/programme-links', () => click('Save'));
+  }
+
+  async function start(): Promise<void> {
+    await pages.submit('**/api/programmes/survey.*/start', () => click('Save and start'));
   }
 
   before({ deadlineMs: 120_000 }, async (t) => {
@@ -101,16 +106,17 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
     await pages.show({});
   });
 
-  it('lists the survey of a new site in one language, and as running only once the chat is', async () => {
+  it('lists the survey of a new site in one language, and says whether the chat is off', async () => {
     const row = pages.page.getByRole('row', { name: /^Service satisfaction/ });
     await row.getByText('The web chat is off').waitFor();
-    assert.not.match(await row.innerText(), /Running|服务/);
+    assert.not.match(await row.innerText(), /服务/);
     const { settings, version } = await readChatSettings(node.admin);
     const chat = { ...settings, isEnabled: true, publicUrl: ADDRESS };
     await saveChatSettings(node.admin, { settings: chat, version, by: 'test' });
     await pages.page.reload();
     await pages.show({});
-    await row.getByText('Running').waitFor();
+    await row.getByRole('switch', { checked: true }).waitFor();
+    assert.not.match(await row.innerText(), 'The web chat is off');
   });
 
   it('has the same parts in the same order in the form of each kind', async () => {
@@ -124,7 +130,7 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
       ['就诊提醒', all],
       ['区域通知', all],
       ['停诊通知', [all[0], all[3]]],
-      ['通话与咨询评价', [all[0], all[2]]],
+      ['通话与咨询评价', all.slice(0, 3)],
     ] as const) {
       await chooseTemplate(page, name);
       await pane().getByRole('separator').first().waitFor();
@@ -136,17 +142,23 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
     await pages.setLanguage('en');
   });
 
-  it("gives a rule for SMS links the site's address, and saves all settings with one button", async () => {
+  it("starts a rule for SMS links once they have the site's address, and saves all settings with one button", async () => {
     await pages.page.getByRole('button', { name: 'Edit' }).click();
     await click('Add a rule');
     await choose('How', 'SMS link after a call');
+    await start();
+    await pane().getByText('The links have no address').first().waitFor();
+    await pages.page.locator('.ant-modal-close').click();
+    await pages.page.reload();
+    await pages.show({});
+    await pages.goTo('questionnaire-settings');
+    await pane().getByLabel('Send links by SMS').last().check();
     await save();
     await approvePending(pages.panel);
     await save();
-    await pages.goTo('questionnaire-settings');
     await pane().getByLabel('Contact until (hour)').fill('19');
     await pane().getByLabel('Send until (hour)').fill('25');
-    assert.is(await pane().getByText(ADDRESS).count(), 1);
+    assert.is(await pane().getByText(ADDRESS).count(), 2);
     assert.is(await pages.page.getByRole('button', { name: 'Save' }).count(), 1);
     // The first part is stored although the second is refused, which must not make the next attempt a conflict.
     await save();
@@ -172,12 +184,12 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
     await click('Add a rule');
     await choose('Department', exampleRouting.departments[1]!.names.en);
     await choose('Question 1', 'Yes or no');
-    await save();
+    await click('Save and start');
     await pane().getByText('Make the first question a rating').waitFor();
     await choose('Question 1', 'Rating, 1 to 5');
     assert.equal(await findViolations(pages.page), []);
     await pages.page.screenshot({ path: join(SHOTS, 'survey-editor.png') });
-    await save();
+    await start();
     await pages.goTo('questionnaire-settings');
     await pane().getByText('Outside service', { exact: true }).click();
     await pane().getByLabel('Address of the service').fill('https://survey.example.org/renmin');
@@ -186,15 +198,19 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
     await approvePending(pages.panel);
     await save();
     const { settings, hasKey } = await readSurveySettings(node.admin);
-    const kinds = settings.questionnaires[0]!.questions.map(({ kind }) => kind);
+    const [row] = await node.admin.store.read([
+      'SELECT content FROM follow_up_plans p JOIN follow_up_versions v ON v.id = version_id',
+    ]);
+    const { name, questions, rules = [] } = JSON.parse(row!.content) as Plan;
+    assert.equal(questions[0]!.ranges, STANDARD_SURVEY.questions[0]!.ranges);
+    const kinds = questions.map(({ kind }) => kind);
     assert.equal(kinds, ['rating', 'yesNo', 'rating', 'comment']);
-    assert.equal(settings.rules[2], {
+    assert.equal(rules[2], {
       channel: 'call',
       departmentId: 'reception',
-      questionnaireId: 'standard',
       percent: 100,
     });
-    assert.is(settings.questionnaires[0]!.name, DEFAULT_SURVEY_SETTINGS.questionnaires[0]!.name);
+    assert.is(name, STANDARD_SURVEY.name);
     assert.equal([settings.links.isOutside, hasKey], [true, true]);
   });
 
@@ -228,7 +244,7 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
     const [dataFolder, keys, token] = [makeFolder(t), createAnswerKeys(), 'a'.repeat(22)];
     HospitalFolder.add(dataFolder, 'h');
     const hospital = HospitalFolder.find(dataFolder, 'h')!;
-    const questions = formQuestionsOf(DEFAULT_SURVEY_SETTINGS.questionnaires[0]!);
+    const questions = formQuestionsOf(STANDARD_SURVEY);
     const invitation = { tokenHash: hashToken(token), expiresWallMs: Date.now() + 600_000, questions };
     const request = { publicKey: keys.publicKey, invitations: [invitation], received: [] };
     hospital.exchange(request);

@@ -39,6 +39,7 @@ async function readResults(
   id: string,
   question?: string,
   role = 'supervisor',
+  department?: string,
 ): Promise<Results> {
   await scene.until(
     'the answers are counted',
@@ -46,7 +47,7 @@ async function readResults(
   );
   const [from, to] = [-200, 0].map((days) => dayOf(scene.nodes.nowWallMs + days * DAY_MS, 'Asia/Shanghai'));
   const path = `programmes/${id}/results?from=${from}&to=${to}${question === undefined ? '' : `&question=${question}`}`;
-  return JSON.parse((await (await scene.user(role))(path)).body) as Results;
+  return JSON.parse((await (await scene.user(role, department))(path)).body) as Results;
 }
 
 /** Ends the next automatic call, twice as after a lost response. */
@@ -212,7 +213,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
       await scene.nodes.site.b.business.publicMethods['surveyPage']!(form);
       await plain.execute([['INSERT INTO given VALUES (?, ?, 0, ?)', department, agent, value]], 5000);
     }
-    const results = await readResults(scene, 'survey.standard', undefined, 'dutyManager');
+    const results = await readResults(scene, 'survey.standard', undefined, 'dutyManager', '');
     for (const by of ['department', 'agent']) await assertRanking(plain, results, by, 0);
   });
 

@@ -55,7 +55,7 @@ spec('services in the panel', { deadlineMs: 30_000 }, (it, before) => {
     const paths = [
       'sms/settings',
       'chat/settings',
-      'surveys/settings',
+      'programme-links',
       'surge/plan',
       'consents/settings',
       'campaigns',

@@ -214,7 +214,7 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
     const publicUrl = 'https://evil.example';
     const survey = await readSurveySettings(scene.a.admin);
     const links = { ...survey.settings.links, url: publicUrl };
-    await withSecondPerson(() => operator('surveys/settings', { ...survey.settings, links, version: 0 }));
+    await withSecondPerson(() => operator('programme-links', { ...survey.settings, links, version: 0 }));
     await withSecondPerson(() => operator('consents/settings', { ...BASE_SETTINGS, version: 0 }));
     await withSecondPerson(() =>
       operator('programme-settings', { publicUrl, fromHour: 9, toHour: 20, version: 0 }),

@@ -7,7 +7,8 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
 import { readChatSettings, saveChatSettings } from '#appliance/business/channels/chat/index.js';
-import type { Results } from '#appliance/business/channels/programmes/schemas.js';
+import { STANDARD_SURVEY } from '#appliance/business/channels/programmes/model/inherited-surveys.js';
+import type { Plan, PlanView, Remark, Results } from '#appliance/business/channels/programmes/schemas.js';
 import {
   countUnsentLinks,
   readSurveySettings,
@@ -33,7 +34,7 @@ import { RunningProgram } from '#test/support/running-program.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { openTestStore } from '#test/support/store/test-store.js';
-import { openTicketPanel } from '#test/support/tickets/ticket-site.js';
+import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
@@ -50,6 +51,10 @@ let store: StorePort;
 const query = (sql: string): Promise<readonly Row[]> => store.query([sql], 'weak', DEADLINE_MS);
 const rowsOf = async (sql: string): Promise<string[]> =>
   (await query(sql)).map((row) => String(Object.values(row)[0]));
+
+/** A `User` adds the status to the items of a list. */
+const listOf = async <Item>(user: User, path: string): Promise<Item[]> =>
+  Object.values(await user<Item[]>('GET', path)).filter((one) => typeof one === 'object') as Item[];
 
 interface Call {
   readonly id: string;
@@ -93,16 +98,24 @@ async function open(t: TestContext, links: Partial<SurveySettings['links']> = {}
     tables.map((table) => [`DELETE FROM ${table}`]),
     DEADLINE_MS,
   );
-  const configure = async (change: Partial<SurveySettings>, linkChange: typeof links = {}): Promise<void> => {
+  const panel = await openTicketPanel(t, store);
+  const manager = await panel.user(['dutyManager'], []);
+  const setLinks = async (change: typeof links): Promise<void> => {
     const { settings, version } = await readSurveySettings(scene.a.admin);
-    const changed = { ...settings, ...change, links: { ...settings.links, ...linkChange } };
+    const changed = { links: { ...settings.links, ...change } };
     await saveSurveySettings(scene.a.admin, { settings: changed, version, by: 'test' });
     await scene.b.panel('reloadSettings');
   };
-  await configure(
-    { rules: [{ channel: 'sms', questionnaireId: 'standard', percent: 100 }] },
-    { url: 'https://chat.example.org', fromHour: 0, toHour: 24, ...links },
-  );
+  /** Saves and starts a version of a survey, as the form does. */
+  const configure = async (change: Partial<Plan>, id = 'survey.standard', user = manager): Promise<void> => {
+    const known = (await listOf<PlanView>(manager, 'programmes')).find((one) => one.id === id);
+    const { draft = STANDARD_SURVEY, revision = 0 } = known ?? {};
+    const saved = await user('POST', `programmes/${id}`, { ...draft, ...change, revision });
+    const { error } = saved.error ? saved : await user('POST', `programmes/${id}/start`, { revision: revision + 1 });
+    if (error !== undefined) throw new Error(JSON.stringify(error));
+  };
+  await setLinks({ url: 'https://chat.example.org', fromHour: 0, toHour: 24, ...links });
+  await configure({ rules: [{ channel: 'sms', percent: 100 }] });
   /** Ticks until the query returns exactly these rows. */
   const until = (sql: string, wanted: readonly string[]): Promise<unknown> =>
     waitFor(
@@ -117,6 +130,9 @@ async function open(t: TestContext, links: Partial<SurveySettings['links']> = {}
   return {
     scene,
     centre,
+    panel,
+    manager,
+    setLinks,
     configure,
     until,
     addCalls: (...calls: Call[]) => store.execute(calls.flatMap(planCall), DEADLINE_MS),
@@ -269,7 +285,7 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
 
   it('isolates hospitals, and survives bad requests and a forged answer', async (t) => {
     const { origin, keys, links, send, data, dump } = await startService(t);
-    const { scene, addCalls, readLinks, configure } = await open(t, links);
+    const { scene, addCalls, readLinks, setLinks } = await open(t, links);
     await addCalls({ id: 'c1' });
     const [link = ''] = await readLinks(1);
     const tokenHash = hashToken(link.slice(-22));
@@ -299,7 +315,7 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
     );
     assert.equal(await rowsOf('SELECT COUNT(score) FROM survey_responses'), ['0']);
     assert.equal(await scene.a.panel('testSurveyService'), { problem: null });
-    await configure({}, { key: keys.xiehe });
+    await setLinks({ key: keys.xiehe });
     assert.match((await scene.a.panel('testSurveyService')).problem!, /HTTP 401, .*access key/);
 
     const [hospital, later] = [HospitalFolder.find(data, 'renmin')!, Date.now() + 73 * HOUR_MS];
@@ -310,7 +326,7 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
 
   it('sends one link to a served mobile caller, which works once and expires', async (t) => {
     const { scene, addCalls, readLinks, visit, until, configure } = await open(t);
-    const rule = { channel: 'sms', questionnaireId: 'standard' } as const;
+    const rule = { channel: 'sms' } as const;
     await configure({
       rules: [
         { ...rule, percent: 100 },
@@ -394,9 +410,9 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
     await until('SELECT contact_id FROM survey_links', ['after']);
   });
 
-  it('samples keypad surveys, stores their results once, and shows a supervisor only their department, and no ticket that rates them', async (t) => {
-    const { scene, addCalls, until, configure } = await open(t);
-    await configure({ rules: [{ channel: 'call', questionnaireId: 'standard', percent: 25 }] });
+  it('samples keypad surveys, stores their results once, and keeps each answer and its ticket from the rated department', async (t) => {
+    const { scene, panel, addCalls, until, configure } = await open(t);
+    await configure({ rules: [{ channel: 'call', percent: 25 }], lowScoreDepartment: 'complaints' });
     const plan = async (callId: string, number = '') =>
       JSON.stringify(
         await scene.a.business.callMethods['planCallSurvey']!({ callId, departmentId: 'reception', number }),
@@ -406,9 +422,8 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
     const sampled = ids.filter((_, at) => plans[at]!.includes('surveyOverall'));
     assert.ok(sampled.length > 75 && sampled.length < 125, String(sampled.length));
 
-    const panel = await openTicketPanel(t, store);
     panel.answers.set('patientCard', { patient: { name: '王珅' } });
-    const rated = await panel.logIn(['supervisor'], ['reception']);
+    const rated = await panel.logIn(['supervisor'], ['complaints']);
     const agents = [{ id: '1001', account: panel.identity.options.cache.accounts.at(-1)!.name }];
     const addStaff = `INSERT INTO config_versions (kind, version, sha256, json, created_by, created_wall_ms, is_active)
       VALUES ('staff', 1, '', ?, '', 0, 1)`;
@@ -425,12 +440,12 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
       'c3 5',
     ]);
     assert.equal(await rowsOf("SELECT concat_ws(' ', contact_id, type, department) FROM tickets"), [
-      'c1 complaint reception',
+      'c1 complaint complaints',
     ]);
     assert.is(await plan(sampled[0]!, NUMBER), '{"survey":null}', 'the number was asked recently');
 
-    const read = async (role: string, path: string) => {
-      const headers = panel.headers(await panel.logIn([role], ['reception']));
+    const read = async (role: string, path: string, departments = ['reception']) => {
+      const headers = panel.headers(await panel.logIn([role], departments));
       return panel.server.inject({ url: `/api/${path}`, headers });
     };
     const days = lastDays(2, Date.now(), 'Asia/Shanghai');
@@ -439,15 +454,12 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
       (await read(role, results)).json<Results>().reach.map(({ due, answered }) => [due, answered]);
     assert.equal([await reachOf('supervisor'), await reachOf('dutyManager')], [[[2, 1]], [[3, 2]]]);
     assert.is((await read('agent', results)).statusCode, 403);
-    const ticketOf = async (role: string, contactId: string) =>
-      (await read(role, `contacts/${contactId}/survey`)).json<{ response: Row | null }>().response?.[
-        'ticketId'
-      ];
-    assert.equal(
-      [await ticketOf('supervisor', 'c3'), await ticketOf('dutyManager', 'c3')],
-      [undefined, null],
-    );
-    assert.is(await ticketOf('supervisor', 'c1'), 'survey-c1');
+    const responseOf = async (contactId: string, departments: string[]) =>
+      (await read('dutyManager', `contacts/${contactId}/survey`, departments)).json<{ response: Row | null }>().response;
+    assert.is((await read('supervisor', 'contacts/c1/survey')).statusCode, 403);
+    assert.is(await responseOf('c1', ['reception']), null);
+    assert.is((await responseOf('c3', ['reception']))?.['ticketId'], null);
+    assert.is((await responseOf('c1', []))?.['ticketId'], 'survey-c1');
     assert.is(panel.store.entries.at(-1)?.action, 'surveyResponsesRead');
     assert.equal(await reachOf('integration'), [[2, 1]]);
     assert.is((await read('integration', results.replace('results', 'remarks'))).statusCode, 403);
@@ -461,13 +473,86 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
       ]);
       return [ticket.statusCode, ...lists.map(({ body }) => body.includes('Low survey score'))];
     };
-    assert.equal(await readTicket(await panel.logIn(['supervisor'], ['reception'])), [200, true, true]);
-    assert.equal(await readTicket(rated), [404, false, false]);
+    assert.equal(await readTicket(await panel.logIn(['supervisor'], ['complaints'])), [200, true, true]);
+    for (const cookie of [rated, await panel.logIn(['supervisor'], ['reception'])])
+      assert.equal(await readTicket(cookie), [404, false, false]);
+  });
+
+  it('shows a rated department closed months without the calls, and the others each answer on the same day', async (t) => {
+    const { scene, panel, addCalls, readLinks, visit, until } = await open(t);
+    await addCalls(...[1, 2, 3, 4, 5].map((at) => ({ id: `c${String(at)}`, number: `+861380013801${String(at)}` })));
+    for (const link of await readLinks(5)) await visit(link, 'q0=4&q2=ok');
+    await until('SELECT COUNT(*) FROM programme_figures', ['5']);
+    const [from, to] = lastDays(1, scene.a.clock.wallMs(), 'Asia/Shanghai');
+    const read = async (role: string, departments: string[]) => {
+      const user = await panel.user([role], departments);
+      const path = (what: string): string => `programmes/survey.standard/${what}?from=${from}&to=${to}`;
+      const { questions, waiting } = await user<Results>('GET', path('results'));
+      const remarks = await listOf<Remark>(user, path('remarks'));
+      const withCall = remarks.filter(({ contactId }) => contactId !== undefined);
+      return [questions[0]!.average, waiting?.answers, remarks.length, withCall.length];
+    };
+    panel.clock.jumpWall(scene.a.clock.wallMs() - panel.clock.wallMs());
+    assert.equal(await read('dutyManager', []), [4, undefined, 5, 5]);
+    for (const role of ['supervisor', 'dutyManager'])
+      assert.equal(await read(role, ['reception']), [null, 5, 0, 0], role);
+    panel.clock.jumpWall(40 * 24 * HOUR_MS);
+    assert.equal(await read('supervisor', ['reception']), [4, undefined, 5, 0]);
+  });
+
+  it('gives the duty managers a low score that no other department can take, and a complaint in a remark', async (t) => {
+    const { panel, manager, addCalls, readLinks, visit, until, configure } = await open(t);
+    await addCalls({ id: 'c1', department: 'complaints' });
+    const [link = ''] = await readLinks(1);
+    await visit(link, new URLSearchParams({ q0: '3', q2: '态度很差我要投诉' }).toString());
+    await until('SELECT quote(department) FROM tickets', ["''"]);
+    panel.answers.set('patientCard', { patient: { name: '王珅' } });
+    const supervisor = await panel.user(['supervisor'], ['complaints']);
+    const statusOf = async (user: User) => (await user('GET', 'tickets/survey-c1')).httpStatus;
+    assert.equal([await statusOf(manager), await statusOf(supervisor)], [200, 404]);
+    assert.match(JSON.stringify(await manager('GET', 'tasks')), 'Low survey score');
+    const moved = await manager('POST', 'tickets/survey-c1/steps', { step: 'dispatch', text: '', department: 'pharmacy', revision: 1 });
+    assert.is(moved.error, undefined);
+
+    const rules = [{ channel: 'call', departmentId: 'complaints', percent: 100 }] as const;
+    await assertRejects(configure({ rules, lowScoreDepartment: 'complaints' }), /lowScoreDepartment/);
+    await assertRejects(configure({ rules }, 'survey.standard', supervisor), /department/);
+  });
+
+  it('continues the results of a question after a spelling correction, and not after a rewording', async (t) => {
+    const { scene, manager, addCalls, until, configure } = await open(t);
+    for (const [at, [zh, corrections]] of ([['您满义吗？', []], ['您满意吗？', ['overall']], ['您等得久吗？', []]] as const).entries()) {
+      await configure({ questions: [{ ...STANDARD_SURVEY.questions[0]!, texts: { zh } }], corrections });
+      await addCalls({ id: `c${String(at)}`, survey: { answers: 'overall=4', exit: 'callerHungUp' } });
+      await until('SELECT COUNT(*) FROM programme_figures', [String(at + 1)]);
+    }
+    const [from, to] = lastDays(2, scene.a.clock.wallMs(), 'Asia/Shanghai');
+    const { questions } = await manager<Results>('GET', `programmes/survey.standard/results?from=${from}&to=${to}`);
+    assert.equal(
+      questions.map(({ question, answers }) => [question.texts.zh, answers]),
+      [['您等得久吗？', 1], ['您满意吗？', 2]],
+    );
+  });
+
+  it('lets one running survey follow a channel, and asks no caller once it is paused', async (t) => {
+    const { scene, manager, configure } = await open(t);
+    const rules = [{ channel: 'call', percent: 100 }] as const;
+    const plan = async () =>
+      JSON.stringify(await scene.a.business.callMethods['planCallSurvey']!({ callId: 'c', departmentId: 'reception', number: '' }));
+    const setRunning = (isEnrolling: boolean) => manager('POST', 'programmes/survey.standard/enrolling', { isEnrolling });
+    await configure({ rules });
+    await assertRejects(configure({ rules }, 'survey.second'), /rules\.0\.departmentId/);
+    await assertRejects(configure({ rules }, 'second'), /trigger/);
+    await setRunning(false);
+    assert.is(await plan(), '{"survey":null}');
+    await configure({ rules }, 'survey.second');
+    assert.match(await plan(), '"questionnaireId":"second"');
+    assert.is((await setRunning(true)).httpStatus, 400);
   });
 
   it('offers one rating form after a chat with an agent, but none after an emergency', async (t) => {
     const { scene, visit, until, configure } = await open(t);
-    await configure({ rules: [{ channel: 'chat', questionnaireId: 'standard', percent: 100 }] });
+    await configure({ rules: [{ channel: 'chat', percent: 100 }] });
     const { settings, version } = await readChatSettings(scene.a.admin);
     await saveChatSettings(scene.a.admin, {
       settings: { ...settings, isEnabled: true, publicUrl: 'https://chat.example.org' },
@@ -499,14 +584,14 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
 
   it('names the field of invalid settings, and keeps the key only for its address', async (t) => {
     const outside = { isOutside: true, url: 'https://a.example.org/h', key: 'k'.repeat(20) };
-    const { scene, configure } = await open(t, outside);
+    const { scene, setLinks, configure } = await open(t, outside);
     assert.not.match(JSON.stringify(await readSurveySettings(scene.b.admin)), /kkkk|privateKey/);
-    await configure({ lowScoreMax: 3 });
-    await assertRejects(configure({}, { url: 'https://b.example.org/h' }), /links\.key/);
-    await assertRejects(configure({}, { ...outside, url: 'http://a.example.org/h' }), /links\.url/);
+    await setLinks({ toHour: 23 });
+    await assertRejects(setLinks({ url: 'https://b.example.org/h' }), /links\.key/);
+    await assertRejects(setLinks({ ...outside, url: 'http://a.example.org/h' }), /links\.url/);
     await assertRejects(
-      configure({ rules: [{ channel: 'chat', questionnaireId: 'x', percent: 1 }] }),
-      /rules\[0\]\.questionnaireId/,
+      configure({ rules: [{ channel: 'chat', departmentId: 'x', percent: 1 }] }),
+      /department/,
     );
     const { settings } = await readSurveySettings(scene.a.admin);
     await assertRejects(saveSurveySettings(scene.b.admin, { settings, version: 1, by: 't' }), /another user/);

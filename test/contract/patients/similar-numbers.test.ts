@@ -14,7 +14,7 @@ import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import type { RiskRule } from '#cluster/schema/risk.js';
-import type { SurveySettings } from '#cluster/schema/surveys.js';
+import { STANDARD_SURVEY } from '#appliance/business/channels/programmes/model/inherited-surveys.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
 import { withSettings } from '#test/support/business/data-context.js';
 import { connector } from '#test/support/loopback-connector.js';
@@ -206,11 +206,8 @@ spec('numbers with the same last digits', { deadlineMs: 60_000 }, (it, before) =
   });
 
   it('are each offered a survey', async () => {
-    const settings = {
-      rules: [{ channel: 'call', percent: 100, questionnaireId: 'q' }],
-      questionnaires: [{ id: 'q' }],
-      repeatAfterDays: 7,
-    } as unknown as SurveySettings;
+    const plan = { ...STANDARD_SURVEY, rules: [{ channel: 'call', percent: 100 } as const] };
+    const survey = { id: 'survey.q', versionId: 'v', plan, isRunning: true, isInherited: false };
     const context = {
       store,
       dataKey,
@@ -221,7 +218,7 @@ spec('numbers with the same last digits', { deadlineMs: 60_000 }, (it, before) =
       nodeId: 'a',
       isServing: () => true,
     };
-    const responses = new SurveyResponses(withSettings(context), () => settings);
+    const responses = new SurveyResponses(withSettings(context), async () => [survey]);
     const contact = {
       contactId: 'new',
       channel: 'call',
@@ -229,13 +226,13 @@ spec('numbers with the same last digits', { deadlineMs: 60_000 }, (it, before) =
       agent: null,
       patientRef: null,
     } as const;
-    await store.write(responses.planOffer({ ...contact, contactId: 'old', phone: MOBILE }, 'q', START));
+    await store.write(responses.planOffer({ ...contact, contactId: 'old', phone: MOBILE }, survey, START));
     const offers = ['13182345678', ...SIMILAR].map((phone) =>
-      responses.findQuestionnaire({ ...contact, phone }),
+      responses.findSurvey({ ...contact, phone }),
     );
     assert.equal(
       (await Promise.all(offers)).map((one) => one?.id),
-      [undefined, 'q', 'q', 'q'],
+      [undefined, survey.id, survey.id, survey.id],
     );
   });
 

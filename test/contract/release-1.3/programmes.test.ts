@@ -3,7 +3,6 @@ import type {
   ContactView,
   PlanView,
   Results,
-  SurveySettingsView,
 } from '#appliance/business/channels/programmes/schemas.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Statement } from '#cluster/store/store-port.js';
@@ -60,7 +59,7 @@ spec('the programmes of an upgraded 1.3 site', { deadlineMs: 90_000 }, (it) => {
     await manager.call('session', { name: 'li.na', password: manager.password });
     await manager.call('session/totp', { code: totpCodeOf('VA7TD6RVUV5HVQ6DPJYYHVX4GK6DRD25', panel) });
 
-    const [plan, ...others] = await manager.call<PlanView[]>('programmes');
+    const [plan, inherited, ...others] = await manager.call<PlanView[]>('programmes');
     assert.equal(
       [plan!.id, plan!.isEnrolling, plan!.needsApproval, plan!.draft.questions.length, others],
       ['heart', true, false, 6, []],
@@ -107,8 +106,7 @@ spec('the programmes of an upgraded 1.3 site', { deadlineMs: 90_000 }, (it) => {
     );
 
     // Both old formats pass today's checks, so they can be edited.
-    const { settings, version } = await manager.call<SurveySettingsView>('surveys/settings');
-    await manager.call('surveys/settings', { ...settings, version });
+    await manager.call('programmes/survey.standard', { ...inherited!.draft, revision: inherited!.revision });
     await manager.call('programmes/heart', { ...plan!.draft, revision: plan!.revision });
   });
 });

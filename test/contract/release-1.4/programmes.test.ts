@@ -4,7 +4,8 @@
  * The data key is that of the 1.3 data set.
  */
 import { readFileSync } from 'node:fs';
-import type { Remark, Results } from '#appliance/business/channels/programmes/schemas.js';
+import { readSurveySettings, saveSurveySettings } from '#appliance/business/channels/programmes/index.js';
+import type { PlanView, Remark, Results } from '#appliance/business/channels/programmes/schemas.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';
 import { Store } from '#cluster/store/store.js';
@@ -27,7 +28,7 @@ const readFixture = (name: string): string =>
   readFileSync(`${projectRoot}/test/contract/release-1.4/${name}`, 'utf8');
 
 spec('the programmes of an upgraded 1.4 site', { deadlineMs: 90_000 }, (it) => {
-  it('have the same figures, rankings and remarks, and leave those of release 1.4 for a rollback', async (t) => {
+  it('have the same figures, rankings and remarks, before and after the surveys are migrated at the last switch', async (t) => {
     const { day, wallMs, results } = JSON.parse(readFixture('programme-results.json')) as {
       day: string;
       wallMs: number;
@@ -48,6 +49,7 @@ spec('the programmes of an upgraded 1.4 site', { deadlineMs: 90_000 }, (it) => {
     const before = await query('SELECT * FROM follow_up_figures');
 
     await applyMigrations(store, options);
+    await store.execute([["INSERT INTO operations VALUES ('u', 'upgrade', 'running', 1, 1, '{}')"]], DEADLINE_MS);
     const node = new BusinessNode(t, store, async () => new FakeHis().createAdapter(false), dataKey);
     node.clock.shiftMs = wallMs - Date.now();
     await waitFor('the answers are counted', async () => {
@@ -57,7 +59,7 @@ spec('the programmes of an upgraded 1.4 site', { deadlineMs: 90_000 }, (it) => {
     });
 
     const manager = await (await openTicketPanel(t, store, { dataKey })).user(['dutyManager']);
-    for (const [id, expected] of Object.entries(results)) {
+    const assertResults = async (): Promise<void> => { for (const [id, expected] of Object.entries(results)) {
       const read = <T>(what: string) => manager<T>('GET', `programmes/${id}/${what}?from=${day}&to=${day}`);
       const { reach, questions, rankings } = await read<Results>('results');
       const remarks = Object.values(await read<Remark[]>('remarks')) as readonly Partial<Remark>[];
@@ -75,7 +77,31 @@ spec('the programmes of an upgraded 1.4 site', { deadlineMs: 90_000 }, (it) => {
         },
         expected,
       );
-    }
-    assert.equal(await query('SELECT * FROM follow_up_figures'), before);
+    } };
+    const readSurvey = async () =>
+      (Object.values(await manager<PlanView[]>('GET', 'programmes')) as Partial<PlanView>[]).find(
+        ({ id }) => id === 'survey.standard',
+      )!.draft;
+    const MIGRATED = "SELECT 1 FROM follow_up_plans WHERE id = 'survey.standard'";
+    const readDocument = async () =>
+      (JSON.parse((await node.admin.settingsVersions.findActiveAtLeader('surveys'))!.json) as object);
+
+    // A rollback must find what release 1.4 has left, even if an operator has saved the settings meanwhile.
+    await assertResults();
+    const [inherited, document] = [await readSurvey(), await readDocument()];
+    await saveSurveySettings(node.admin, { ...(await readSurveySettings(node.admin)), by: 'test' });
+    await node.tick();
+    assert.equal(await readDocument(), document);
+    assert.equal([await query(MIGRATED), await query('SELECT * FROM follow_up_figures')], [[], before]);
+
+    await store.execute([["UPDATE operations SET state = 'done'"]], DEADLINE_MS);
+    await waitFor('the survey is migrated', async () => {
+      node.clock.skipMs(2000);
+      await node.tick();
+      return (await query(MIGRATED)).length > 0;
+    });
+    await assertResults();
+    assert.equal(await readSurvey(), inherited);
+    assert.equal([inherited!.rules, inherited!.restDays], [[{ channel: 'sms', percent: 100 }], 7]);
   });
 });

@@ -252,6 +252,19 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal([totals.ratings, totals.satisfied, totals.ratingSum], [2, 1, 7]);
     const { totals: chats } = await reportOf('2026-05-04', '&channel=chat&agent=1002');
     assert.equal([chats.answered, chats.answeredWaitMs, chats.talkMs, chats.ratings], [1, 8000, 60_000, 1]);
+
+    // A member of the rated department gets neither the figures of a day nor the rating of a contact.
+    const readRatings = async (user: User) => {
+      const report = JSON.stringify(await reportOf('2026-05-04', '', user));
+      const { contacts } = await user<{ contacts: { score: number | null }[] }>(
+        'GET',
+        'reports/contacts?first=2026-05-04&last=2026-05-04',
+      );
+      return [/"(ratings|satisfied|ratingSum)":[1-9]/.test(report), contacts.some(({ score }) => score !== null)];
+    };
+    assert.equal(await readRatings(manager), [true, true]);
+    for (const role of ['supervisor', 'dutyManager'])
+      assert.equal(await readRatings(await a.user([role], ['reception'])), [false, false], role);
   });
 
   it("limits reports and exports to the account's departments, masks numbers and escapes formulas", async () => {

@@ -69,7 +69,7 @@ spec('surveys in the lab', { deadlineMs: 120_000 }, (it, before) => {
     await until(
       `SELECT concat_ws(' ', survey.agent, answers, tickets.type, end_reason, talked_ms < ended_wall_ms - calls.answered_wall_ms - 3000)
         FROM survey_responses survey JOIN tickets USING (contact_id) JOIN calls ON call_id = contact_id`,
-      '1011 {"overall":2,"resolved":0} complaint completed 1',
+      '1011 {"overall":2,"resolved":0} request completed 1',
     );
     assert.equal(await lab.query('SELECT entry_id FROM queue_entries', 'b'), []);
   });

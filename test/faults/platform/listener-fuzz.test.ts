@@ -21,7 +21,7 @@ import { listMessages } from '#appliance/business/channels/sms/index.js';
 import { saveConsentSettings } from '#appliance/business/patients/consents/index.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { createAnswerKeys, hashToken } from '#cluster/rules/surveys/answers.js';
-import { DEFAULT_SURVEY_SETTINGS } from '#cluster/rules/surveys/model/default-surveys.js';
+import { STANDARD_SURVEY } from '#appliance/business/channels/programmes/model/inherited-surveys.js';
 import { configErrors } from '#cluster/schema/errors.js';
 import { ChatClient } from '#ops/tooling/lab/chat/chat-client.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
@@ -52,7 +52,7 @@ import { VaultScene } from '#test/support/vault/vault-scene.js';
 import { waitFor } from '#test/support/wait.js';
 
 const ANY_CERTIFICATE = { rejectUnauthorized: false };
-const QUESTIONS = DEFAULT_SURVEY_SETTINGS.questionnaires[0]!.questions;
+const QUESTIONS = STANDARD_SURVEY.questions;
 const FORM = 'q0=2&q1=1&q2=%E5%BE%88%E5%A5%BD%3Cscript%3E';
 const PID = 'PID|1||P1^^^H^MR~11010119800517123X^^^CN^NI||王^珅||19800517|F|||^^^^^^^^110101||13800138000';
 const HL7 = [

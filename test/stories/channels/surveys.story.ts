@@ -7,7 +7,7 @@ import { eventually, notYet } from '#test/support/wait.js';
 const APPOINTMENTS_NUMBER = '01065129114';
 const CALLER = '13800131601';
 
-story('a survey link follows a call, accepts one answer, and the supervisor sees the score', async (site) => {
+story('a survey link follows a call, accepts one answer, and a compliance officer sees the score', async (site) => {
   const { callId, callerLeg } = await site.serveCall(CALLER, APPOINTMENTS_NUMBER);
   await site.lab.trunk.command({ do: 'hangUp', call: callerLeg });
 
@@ -17,9 +17,9 @@ story('a survey link follows a call, accepts one answer, and the supervisor sees
   assert.match(await submit('4'), 'have been submitted');
   assert.match(await submit('1'), 'already been submitted');
 
-  const supervisor = await site.panel('supervisor');
+  const officer = await site.panel('complianceOfficer');
   const { channel, department, agent, score } = await eventually('the response is listed', async () => {
-    const { response } = await supervisor.get<{ response: SurveyResponse | null }>(
+    const { response } = await officer.get<{ response: SurveyResponse | null }>(
       `contacts/${callId}/survey`,
     );
     return response ?? notYet(response);

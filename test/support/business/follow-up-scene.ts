@@ -97,10 +97,10 @@ export class FollowUpScene {
     return scene;
   }
 
-  /** Logs in a new user. A request with a payload is a POST. */
+  /** Logs in a new user. A request with a payload is a POST. An empty department stands for none. */
   async user(role: string, department = 'reception'): Promise<User> {
     const { server, headers, logIn } = this.#panel;
-    const own = headers(await logIn([role], [department]));
+    const own = headers(await logIn([role], department === '' ? [] : [department]));
     return async (path, payload) => {
       const request = payload === undefined ? {} : ({ method: 'POST', payload } as const);
       const { statusCode, body } = await server.inject({ url: `/api/${path}`, headers: own, ...request });

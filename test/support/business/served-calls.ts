@@ -1,5 +1,6 @@
 /** Calls that an agent has served, and the survey links that follow them. */
-import { readSurveySettings, saveSurveySettings } from '#appliance/business/channels/programmes/index.js';
+import { readSurveySettings, saveSurveySettings, storeSurvey } from '#appliance/business/channels/programmes/index.js';
+import { STANDARD_SURVEY } from '#appliance/business/channels/programmes/model/inherited-surveys.js';
 import { encryptCallNumbers } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { dataKey } from '../store/test-data-key.js';
@@ -9,9 +10,10 @@ import type { FollowUpScene } from './follow-up-scene.js';
 export async function sendSurveyLinks({ nodes }: FollowUpScene): Promise<void> {
   const { a, b } = nodes.site;
   const { settings, version } = await readSurveySettings(a.admin);
-  const rules = [{ channel: 'sms', questionnaireId: 'standard', percent: 100 } as const];
+  const rules = [{ channel: 'sms', percent: 100 } as const];
+  await storeSurvey(a.admin, { id: 'survey.standard', plan: { ...STANDARD_SURVEY, rules } });
   const links = { ...settings.links, url: 'https://chat.example' };
-  await saveSurveySettings(a.admin, { settings: { ...settings, rules, links }, version, by: 'test' });
+  await saveSurveySettings(a.admin, { settings: { links }, version, by: 'test' });
   await b.panel('reloadSettings');
 }
 

@@ -226,7 +226,7 @@ export const SETTINGS_FORMS: Readonly<Partial<Record<ContractKey, Setup>>> = {
   'POST /api/contact-limit': flat('perWeek', 30),
   'POST /api/programme-settings': flat('toHour', 12),
   'POST /api/risk/limits': flat('upcomingPerPhone', 30),
-  'POST /api/surveys/settings': {
+  'POST /api/programme-links': {
     edit: ({ settings }, mark) => ({ ...settings, links: { ...settings.links, toHour: 12 + mark } }),
     markOf: ({ settings }) => settings.links.toHour - 12,
   },

@@ -1,7 +1,6 @@
 /** The requests of test/contract/security/each-role.test.ts that differ from the generated ones. */
 /* oxlint-disable typescript/no-unsafe-assignment, typescript/no-unsafe-member-access, typescript/no-unsafe-argument, typescript/no-unsafe-return -- One table reads the responses of many routes. */
 import { dayOf } from '#cluster/base/calendar.js';
-import { DEFAULT_SURVEY_SETTINGS } from '#cluster/rules/surveys/model/default-surveys.js';
 import type { TrunkInput } from '#cluster/schema/devices.js';
 import type { ContractKey } from '#web-admin/http/contract.js';
 import { PLAN } from '../business/follow-up-scene.js';
@@ -362,8 +361,8 @@ export const VALID_WRITES: Readonly<Partial<Record<ContractKey, Write>>> = {
   'POST /api/settings/versions': ({ configs }) => ({ body: { config: configs.settings.accepted.config } }),
   'POST /api/models/settings': { body: { language: { url: `https://${BAIT}/v1`, model: 'own' } } },
   'POST /api/programme-settings': { body: { publicUrl: `https://${BAIT}` } },
-  'POST /api/surveys/settings': {
-    body: { links: { ...DEFAULT_SURVEY_SETTINGS.links, url: `https://${BAIT}` } },
+  'POST /api/programme-links': {
+    body: { links: { isOutside: false, fromHour: 8, toHour: 21, url: `https://${BAIT}` } },
   },
   'POST /api/surge/plan': {
     body: { message: BAIT, agents: [{ name: BAIT, number: PATIENTS_NUMBER, way: 'sms' }] },

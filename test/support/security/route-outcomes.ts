@@ -42,7 +42,7 @@ export const NEED_TWO_PEOPLE: readonly ContractKey[] = [
   'POST /api/sms/callback-token',
   'POST /api/sms/settings',
   'POST /api/surge/plan',
-  'POST /api/surveys/settings',
+  'POST /api/programme-links',
   'POST /api/trunks',
   'POST /api/trunks/:id',
 ];

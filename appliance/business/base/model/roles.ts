@@ -87,6 +87,14 @@ export function isApiClient(roles: readonly string[]): boolean {
   return roles.length === 1 && roles[0] === 'integration';
 }
 
+/** Returns the departments whose work is the account's own. Those of an API client only limit what it reads. */
+export function membershipsOf(account: {
+  readonly roles: readonly string[];
+  readonly departments: readonly string[];
+}): readonly string[] {
+  return isApiClient(account.roles) ? [] : account.departments;
+}
+
 export type CallerScope =
   | { readonly kind: 'all' }
   | { readonly kind: 'departments'; readonly ids: ReadonlySet<string> };

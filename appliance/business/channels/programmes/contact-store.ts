@@ -8,6 +8,7 @@ import { HOLDS_INVITATIONS } from '#cluster/dr/held-work.js';
 import type { Answer } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { isProven, prove } from '#cluster/store/proofs.js';
+import { RUNNING_UPGRADE } from '#cluster/store/tables/operations.js';
 import type { DataContext } from '../../base/context.js';
 import {
   isFinal,
@@ -106,8 +107,7 @@ const COLUMNS = Object.entries(CHANGEABLE) as [keyof typeof CHANGEABLE, string][
 
 const IN_FORCE = 'IFNULL((SELECT version_id FROM follow_up_plans WHERE id = e.plan_id), e.version_id)';
 /** Release 1.4 asks in the words of the enrolment's version, and a patient may continue on its node during an upgrade. */
-const IS_UNSTARTED = `sealed IS NULL AND state IN ('scheduled', 'open')
-  AND NOT EXISTS (SELECT 1 FROM operations o WHERE o.state IN ('running', 'undoing') AND o.kind = 'upgrade')`;
+const IS_UNSTARTED = `sealed IS NULL AND state IN ('scheduled', 'open') AND NOT EXISTS (${RUNNING_UPGRADE})` as const;
 /** CROSS JOIN makes SQLite start from the index of the contacts. */
 const SELECT = `SELECT c.id, enrolment_id AS enrolmentId, revision, c.day, opens_wall_ms AS opensWallMs,
     expires_wall_ms AS expiresWallMs, sealed, state, step, channel, problem, delivery_id AS deliveryId, deferrals,

@@ -48,7 +48,8 @@ const OF_CHECKS = '(kind, key, wall_ms) IN (SELECT value ->> 0, value ->> 1, val
 const ASSERT_PENDING = `INSERT INTO follow_up_checks SELECT NULL, NULL, NULL
   WHERE (SELECT COUNT(*) FROM follow_up_checks WHERE ${OF_CHECKS}) < json_array_length(?1)`;
 export const ENROLLING = `SELECT p.id AS planId, version_id AS versionId /* string */, content, enrols_since_wall_ms AS sinceWallMs /* number */
-  FROM follow_up_plans p JOIN follow_up_versions v ON v.id = version_id WHERE enrols_since_wall_ms IS NOT NULL`;
+  FROM follow_up_plans p JOIN follow_up_versions v ON v.id = version_id
+  WHERE enrols_since_wall_ms IS NOT NULL AND content ->> 'trigger' <> 'contact'`;
 /** Violates NOT NULL if a version has begun to enrol meanwhile. Its catch-up relies on the checks that were pending. */
 const ASSERT_VERSIONS = `INSERT INTO follow_up_checks SELECT NULL, NULL, NULL FROM (${ENROLLING})
   WHERE versionId NOT IN ${LISTED}`;

@@ -1,7 +1,8 @@
 /** Programmes, as the panel uses them. */
-export { listResponses } from './after-contact/read-responses.js';
+export { findResponse } from './after-contact/read-responses.js';
 export { countUnsentLinks } from './after-contact/survey-links.js';
-export { readSurveySettings, saveSurveySettings, sendsLinks } from './after-contact/survey-settings.js';
+export { readSurveySettings, saveSurveySettings } from './after-contact/survey-settings.js';
+export { storeSurvey } from './after-contact/surveys.js';
 export { listRemarks, readAllResults, readResults } from './results/read-results.js';
 export {
   enrolPatients,

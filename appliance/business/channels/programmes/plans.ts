@@ -16,10 +16,13 @@ import { canHisFindById, canHisSupply } from '../../patients/access/his-features
 import { hasLink } from '../campaigns/campaign-messages.js';
 import { OBSTACLE_HINTS, type Obstacle } from '../campaigns/model/obstacles.js';
 import { readSmsObstacles } from '../sms/preview-sms.js';
+import { surveySettings } from './after-contact/survey-settings.js';
+import { listInherited, listSurveys, storeSurvey } from './after-contact/surveys.js';
 import { findPlanProblem, isClinical, listObstacles, needsClinician, wordingOf } from './model/plan.js';
 import { isRated } from './model/anonymity.js';
 import { continueSeries } from './model/versions.js';
-import { manages } from './model/roles.js';
+import { manages, PLAN_MANAGERS, RESULT_READERS } from './model/roles.js';
+import { findRepeatedRule, isSurvey, isSurveyId, sendsLinks } from './model/survey.js';
 import { draftInvitation } from './patient-texts.js';
 import { readFollowUpSettings } from './settings.js';
 import type { EditedPlan, Plan, PlanView } from './schemas.js';
@@ -67,6 +70,46 @@ export const outreachOf = ({ department, hisDepartments }: Plan): Outreach => ({
 /** The department of the version in force owns a plan, so that a draft cannot take it away. */
 const ownerOf = ({ content, draft }: PlanRow): string => parsePlan(content ?? draft).department;
 
+/** A survey after a call or chat has no owner, so only duty managers change it. */
+function maySee(actor: Actor, row: PlanRow): boolean {
+  const has = (role: string): boolean => actor.roles.some((one) => one === role);
+  return isSurveyId(row.id)
+    ? [...RESULT_READERS, 'integration'].some(has)
+    : PLAN_MANAGERS.some(has) && manages(actor, ownerOf(row));
+}
+
+/** Returns the row that each survey of release 1.4 has just after its migration. */
+async function listInheritedRows(context: ServiceContext): Promise<readonly PlanRow[]> {
+  return listInherited(await surveySettings.read(context)).map(({ id, versionId, plan }) => ({
+    id,
+    revision: 1,
+    draft: JSON.stringify(plan),
+    authors: '[]',
+    versionId,
+    isEnrolling: 1,
+    content: JSON.stringify(plan),
+    version: 1,
+    approvedBy: '',
+    approvedWallMs: 0,
+  }));
+}
+
+/** Gives an inherited survey its row, so that it can be changed. */
+async function migrateBeforeChange(context: ServiceContext, id: string): Promise<void> {
+  if (!isSurveyId(id)) return;
+  const survey = listInherited(await surveySettings.read(context)).find((one) => one.id === id);
+  if (survey !== undefined) await storeSurvey(context, survey);
+}
+
+/** @throws PANEL_BAD_REQUEST if another running survey follows the same calls or chats. */
+async function checkRules(context: ServiceContext, id: string, { rules }: Plan): Promise<void> {
+  if (rules === undefined) return;
+  const surveys = await listSurveys(context, await surveySettings.read(context), 'read');
+  const others = surveys.flatMap((one) => (one.id !== id && one.isRunning ? (one.plan.rules ?? []) : []));
+  const at = rules.findIndex((rule) => others.some((other) => findRepeatedRule([other, rule]) >= 0));
+  if (at >= 0) throw badField(`rules.${String(at)}.departmentId`, 'is used twice', followUpHints.oneRule.en);
+}
+
 /** Lists what the site lacks for any plan of this purpose. */
 export async function readLacking(context: ServiceContext, plan: Pick<Plan, 'purpose'>): Promise<Obstacle[]> {
   const [hasEncounters, hasPatients, findSmsObstacle, settings] = await Promise.all([
@@ -91,11 +134,16 @@ export async function readLacking(context: ServiceContext, plan: Pick<Plan, 'pur
 }
 
 async function findObstacle(context: ServiceContext, plan: Plan): Promise<Obstacle | null> {
+  if (isSurvey(plan)) {
+    const { links } = (await surveySettings.read(context)).settings;
+    return sendsLinks(plan) && links.url === undefined ? 'noLinkAddress' : null;
+  }
   return listObstacles(plan, await readLacking(context, plan))[0] ?? null;
 }
 
-async function findRow({ store }: ServiceContext, id: string): Promise<PlanRow | undefined> {
-  return (await store.read([`${PLANS} WHERE p.id = ?`, id]))[0];
+async function findRow(context: ServiceContext, id: string): Promise<PlanRow | undefined> {
+  const [row] = await context.store.read([`${PLANS} WHERE p.id = ?`, id]);
+  return row ?? (isSurveyId(id) ? (await listInheritedRows(context)).find((one) => one.id === id) : undefined);
 }
 
 /** @throws PANEL_NOT_FOUND, also for a plan of another department. */
@@ -106,14 +154,20 @@ async function getRow(context: ServiceContext, actor: Actor, id: string): Promis
   return row;
 }
 
-/** Like `getPlan`, but returns undefined instead of throwing. */
+/** Like `getPlan`, for a reader of the results. Returns undefined instead of throwing. */
 export async function findPlan(context: ServiceContext, actor: Actor, id: string): Promise<Plan | undefined> {
   const row = await findRow(context, id);
-  return row !== undefined && manages(actor, ownerOf(row)) ? parsePlan(row.content ?? row.draft) : undefined;
+  return row !== undefined && maySee(actor, row) ? parsePlan(row.content ?? row.draft) : undefined;
 }
 
 /** @throws PANEL_BAD_REQUEST if a department that the programme rates would learn who has said what. */
 async function checkAnonymity(context: ServiceContext, plan: Plan): Promise<void> {
+  if (isSurvey(plan)) {
+    // Under a rule for all departments, `routeLowScore` keeps each department's own scores from it.
+    const named = (plan.rules ?? []).flatMap((rule) => (rule.percent > 0 ? (rule.departmentId ?? []) : []));
+    if (!named.includes(plan.lowScoreDepartment ?? '')) return;
+    throw badField('lowScoreDepartment', 'is rated by this programme', followUpHints.ratedByRule.en);
+  }
   const map = await readClinicMap(context);
   if (isRated(map, plan, plan.lowScoreDepartment ?? plan.department))
     throw badField('lowScoreDepartment', 'is rated by this programme', followUpHints.unratedDepartment.en);
@@ -127,21 +181,25 @@ export async function getPlan(context: ServiceContext, actor: Actor, id: string)
   return parsePlan(content ?? draft);
 }
 
-/** Lists the plans of the actor's departments. */
+/** Lists the programmes of the actor's departments, and then the surveys after a call or chat. */
 export async function listPlans(context: ServiceContext, actor: Actor): Promise<PlanView[]> {
   const { store, clock, accounts } = context;
-  const [rows, counts, map, forClinical, forSatisfaction] = await Promise.all([
+  const [stored, inherited, counts, map, forClinical, forSatisfaction] = await Promise.all([
     store.readLatest([`${PLANS} ORDER BY p.rowid`]),
+    listInheritedRows(context),
     store.readReplica([PATIENTS, nowOf(clock)]),
     readClinicMap(context),
     readLacking(context, { purpose: 'clinical' }),
     readLacking(context, { purpose: 'satisfaction' }),
   ]);
-  const obstacleOf = (plan: Plan) =>
-    listObstacles(plan, isClinical(plan) ? forClinical : forSatisfaction)[0] ?? null;
-  return rows
-    .filter((row) => manages(actor, ownerOf(row)))
-    .map(({ id, revision, draft, authors, content, version, approvedBy, approvedWallMs, isEnrolling }) => ({
+  const obstacleOf = async (plan: Plan) =>
+    isSurvey(plan)
+      ? findObstacle(context, plan)
+      : (listObstacles(plan, isClinical(plan) ? forClinical : forSatisfaction)[0] ?? null);
+  const views = [...stored, ...inherited.filter(({ id }) => stored.every((row) => row.id !== id))]
+    .filter((row) => maySee(actor, row))
+    .toSorted((a, b) => Number(isSurveyId(a.id)) - Number(isSurveyId(b.id)))
+    .map(async ({ id, revision, draft, authors, content, version, approvedBy, approvedWallMs, isEnrolling }) => ({
       id,
       revision,
       // The corrections of the version in force must not be claimed again for the next edit.
@@ -158,10 +216,11 @@ export async function listPlans(context: ServiceContext, actor: Actor): Promise<
               questions: parsePlan(content ?? draft).questions,
             },
       isEnrolling: isEnrolling === 1,
-      lacksClinics: lacksClinics(map, outreachOf(parsePlan(content ?? draft))),
-      obstacle: obstacleOf(parsePlan(content ?? draft)),
+      lacksClinics: !isSurveyId(id) && lacksClinics(map, outreachOf(parsePlan(content ?? draft))),
+      obstacle: await obstacleOf(parsePlan(content ?? draft)),
       patients: counts.find(({ planId }) => planId === id)?.count ?? 0,
     }));
+  return Promise.all(views);
 }
 
 /**
@@ -174,16 +233,20 @@ export async function savePlan(
   id: string,
   { revision, corrections: claimed = [], ...plan }: EditedPlan,
 ): Promise<void> {
-  checkKnownDepartment(context.directory(), plan.department);
+  if (isSurvey(plan) !== isSurveyId(id)) throw badField('trigger', 'does not fit the ID', followUpHints.wholeHospital.en);
+  const named = isSurvey(plan) ? (plan.rules ?? []).flatMap((rule) => rule.departmentId ?? []) : [plan.department];
+  for (const department of named) checkKnownDepartment(context.directory(), department);
   if (!manages(actor, plan.department))
     throw badField('department', 'is not valid', requestHints.ownDepartment.en);
   const problem = findPlanProblem(plan);
   if (problem !== undefined)
     throw badField(problem.path, 'is not valid', { ...followUpHints, ...questionHints }[problem.hint].en);
   const { departments } = context.directory();
-  if (!isClinical(plan) && !departments.some((one) => one.id === plan.lowScoreDepartment))
+  const namesLowScores = isSurvey(plan) ? plan.lowScoreDepartment !== undefined : !isClinical(plan);
+  if (namesLowScores && !departments.some((one) => one.id === plan.lowScoreDepartment))
     throw badField('lowScoreDepartment', 'is not valid', followUpHints.lowScores.en);
   await checkAnonymity(context, plan);
+  await checkRules(context, id, plan);
   const linked = plan.questions.findIndex((question) => wordingOf(question).some((text) => hasLink(text)));
   if (linked >= 0 && !isClinical(plan))
     throw badField(`questions.${String(linked)}.texts.zh`, 'contains a link', followUpHints.noLink.en);
@@ -201,6 +264,7 @@ export async function savePlan(
     ...(Object.keys(series).length > 0 && { series }),
     owner: 'department',
   });
+  await migrateBeforeChange(context, id);
   await context.store.write([[SAVE, id, revision, draft, nowOf(context.clock), actor.accountId]]);
   if ((await findRow(context, id))?.draft !== draft) throw requestErrors.PANEL_CONFLICT({ what: 'the plan' });
 }
@@ -214,7 +278,8 @@ async function putInForce(
 ): Promise<number> {
   const draft = parsePlan(content);
   const work = { ...outreachOf(draft), owner: 'department' } as const;
-  admit(context, 'approvePlan', { actor, map: await readClinicMap(context), work }, { subject: id });
+  if (isSurvey(draft)) await checkRules(context, id, draft);
+  else admit(context, 'approvePlan', { actor, map: await readClinicMap(context), work }, { subject: id });
   await checkAnonymity(context, draft);
   const canStart = mayEnrol(await findObstacle(context, draft));
   const [versionId, nowWallMs] = [context.nextId(), nowOf(context.clock)];
@@ -277,7 +342,7 @@ export async function startPlan(
     throw badField('questions', 'are clinical, or not those of a template', followUpHints.approveFirst.en);
   if (!manages(actor, draft.department))
     throw badField('department', 'is not valid', requestHints.ownDepartment.en);
-  if (lacksClinics(await readClinicMap(context), outreachOf(draft)))
+  if (!isSurvey(draft) && lacksClinics(await readClinicMap(context), outreachOf(draft)))
     throw badField('department', 'lacks the clinics', followUpHints.lacksClinics.en);
   return putInForce(context, actor, row, (obstacle) => {
     if (obstacle === null) return true;
@@ -304,6 +369,8 @@ export async function setEnrolling(
   const obstacle = isEnrolling ? await findObstacle(context, parsePlan(content)) : null;
   if (obstacle !== null)
     throw badField('isEnrolling', 'the plan cannot be carried out', OBSTACLE_HINTS[obstacle].en);
+  if (isEnrolling) await checkRules(context, id, parsePlan(content));
+  await migrateBeforeChange(context, id);
   await context.store.write([[SWITCH, Number(isEnrolling), nowOf(context.clock), id], planCatchUp(context)]);
 }
 
@@ -313,6 +380,7 @@ export async function setEnrolling(
  */
 export async function endPlan(context: ServiceContext, actor: Actor, id: string): Promise<void> {
   await getRow(context, actor, id);
+  await migrateBeforeChange(context, id);
   const nowWallMs = nowOf(context.clock);
   await context.store.write([
     [SWITCH, 0, nowWallMs, id],

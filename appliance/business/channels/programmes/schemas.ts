@@ -4,6 +4,7 @@ import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint } from '#cluster/base/text-table.js';
 import { ANSWER_LEVELS } from '#cluster/schema/questionnaire-codes.js';
 import { QuestionnaireFields } from '#cluster/schema/questionnaire.js';
+import { SURVEY_CHANNELS } from '#cluster/schema/survey-types.js';
 import { filled, flag, frozen, nullable, strict, text } from '../../base/schemas.js';
 import { OBSTACLES } from '../campaigns/model/obstacles.js';
 import {
@@ -26,16 +27,28 @@ const count = (minimum: number, maximum: number) =>
     description: fillHint(requestHints.numberBetween, { min: minimum, max: maximum }),
   });
 
+const SurveyRule = Type.Object(
+  {
+    channel: Type.Enum(SURVEY_CHANNELS, { description: requestHints.listedValue.en }),
+    /** Without it, the rule applies to the departments that have no rule of their own. */
+    departmentId: Type.Optional(text(64, requestHints.listedValue.en)),
+    percent: count(0, 100),
+  },
+  strict,
+);
+
 const PlanFields = Type.Object(
   {
     name: filled(60, followUpHints.name60.en),
     /** Default: `clinical`. */
     purpose: Type.Optional(Type.Enum(PLAN_PURPOSES, { description: requestHints.listedValue.en })),
-    /** Its nurses get the tickets and the calls. It is empty only in a template. */
+    /** Its nurses get the tickets and the calls. It is empty in a template, and in a survey after a call or chat. */
     department: text(64, requestHints.listedValue.en, 0),
-    /** Gets the tickets that show a patient's rating. A satisfaction programme must name it. */
+    /** Gets the tickets that show a patient's rating. A survey defaults to the complaints office, and other satisfaction programmes must name it. */
     lowScoreDepartment: Type.Optional(text(64, followUpHints.lowScores.en)),
     trigger: Type.Enum(PLAN_TRIGGERS, { description: requestHints.listedValue.en }),
+    /** The calls and chats that a survey follows. */
+    rules: Type.Optional(Type.Array(SurveyRule, { maxItems: 200, description: requestHints.values.en })),
     /** Codes or names. An encounter must match one of each list that is not empty. */
     hisDepartments: Type.Array(filled(64, followUpHints.hisCodeOrName.en), {
       maxItems: 100,
@@ -50,21 +63,19 @@ const PlanFields = Type.Object(
     ),
     /** The share of the patients who are asked. Default: all. */
     percent: Type.Optional(count(1, 100)),
-    /** A discharge or visit within this many days of one that has enrolled the patient is left out. Satisfaction programmes count together. */
+    /** A discharge or visit within this many days of one that has enrolled the patient is left out. Satisfaction programmes count together. A survey counts by phone number. */
     restDays: Type.Optional(count(1, 365)),
     /** Counted from the day of the discharge, visit or enrolment, which is day 0. */
     days: Type.Array(count(0, 365), {
-      minItems: 1,
       maxItems: 12,
       uniqueItems: true,
       description: followUpHints.days.en,
     }),
     /** Repeats the questionnaire at this interval until the enrolment is ended. */
     everyDays: Type.Optional(count(7, 365)),
-    validDays: count(1, 14),
+    validDays: count(1, 30),
     /** In the order in which they are tried. */
     channels: Type.Array(Type.Enum(FOLLOW_UP_CHANNELS, { description: requestHints.listedValue.en }), {
-      minItems: 1,
       uniqueItems: true,
       description: followUpHints.atLeastOneChannel.en,
     }),

@@ -8,10 +8,10 @@ import type { Encounter } from '#cluster/contracts/patient.js';
 import { kindOf, type Answer } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
-import { planSurveyVersion } from './after-contact/survey-responses.js';
 import { surveySettings } from './after-contact/survey-settings.js';
+import { listInherited, planInheritedVersion } from './after-contact/surveys.js';
 import type { Contact } from './contact-store.js';
-import { SURVEY_PREFIX } from './model/figures.js';
+import { SURVEY_PREFIX } from './model/survey.js';
 import { seriesOf, type Version } from './model/versions.js';
 import type { FollowUpParts } from './parts.js';
 
@@ -22,7 +22,7 @@ const UNTALLIED =
   WHERE ?1 OR id IS NULL LIMIT ${String(BATCH)}` as const;
 /** A response that does not name its version is counted under the first one that is recorded, which is the survey at the upgrade. */
 const RESPONSES =
-  `SELECT contact_id AS id, questionnaire_id AS surveyId, offered_wall_ms AS wallMs, department, agent, answers /* string */,
+  `SELECT contact_id AS id, '${SURVEY_PREFIX}' || questionnaire_id AS surveyId /* string */, offered_wall_ms AS wallMs, department, agent, answers /* string */,
     (SELECT content FROM follow_up_versions v WHERE plan_id = '${SURVEY_PREFIX}' || questionnaire_id
       AND IFNULL(v.id = asked_version_id, true) ORDER BY version LIMIT 1) AS content /* string | null */
   FROM survey_responses WHERE contact_id IN ${LISTED} AND answers IS NOT NULL` as const;
@@ -92,15 +92,15 @@ async function planContact(
 async function planResponses(parts: FollowUpParts, ids: string): Promise<readonly Statement[]> {
   const rows = await parts.store.read([RESPONSES, ids]);
   const unrecorded = new Set(rows.flatMap(({ surveyId, content }) => (content === null ? surveyId : [])));
-  const surveys = unrecorded.size === 0 ? [] : (await surveySettings.read(parts)).settings.questionnaires;
+  const surveys = unrecorded.size === 0 ? [] : listInherited(await surveySettings.read(parts));
   const figures = rows.flatMap(({ id, surveyId, wallMs, department, agent, answers, content }) => {
     const version =
-      content === null ? surveys.find((one) => one.id === surveyId) : (JSON.parse(content) as Version);
+      content === null ? surveys.find((one) => one.id === surveyId)?.plan : (JSON.parse(content) as Version);
     const day = dayOf(wallMs, parts.timeZone);
     const row = [
       id,
       null,
-      SURVEY_PREFIX + surveyId,
+      surveyId,
       periodOf([day, day], parts.timeZone).from,
       sha256Of(id).slice(0, 22),
     ];
@@ -113,7 +113,7 @@ async function planResponses(parts: FollowUpParts, ids: string): Promise<readonl
     return version === undefined ? [] : planFigures(row, version, given, [department, null, null, agent]);
   });
   return [
-    ...surveys.flatMap((one) => (unrecorded.has(one.id) ? [planSurveyVersion(parts, one).statement] : [])),
+    ...surveys.flatMap((one) => (unrecorded.has(one.id) ? [planInheritedVersion(parts, one)] : [])),
     ...figures,
   ];
 }

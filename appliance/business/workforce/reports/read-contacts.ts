@@ -7,7 +7,7 @@ import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { DataContext } from '../../base/context.js';
 import { numberFor, type Actor } from '../../base/model/actor.js';
-import { callerScopeOf } from '../../base/model/roles.js';
+import { callerScopeOf, membershipsOf } from '../../base/model/roles.js';
 import { allOf, checkFilter, conditionsOf, equals } from './filter.js';
 import { COUNTS, WAIT_CLASSES } from './model/measures.js';
 import { flagOf } from './model/segment.js';
@@ -83,6 +83,8 @@ function drillConditionsOf(drill: Drill, actor: Actor): readonly Statement[] {
   const fixed = [drill.count && COUNTS[drill.count], WAIT_CLASSES[drill.wait ?? -1]];
   return [
     ...conditionsOf(drill, callerScopeOf(actor)),
+    // A department must not learn which caller has given it which rating.
+    [`kind <> 'rating' OR department NOT IN ${LISTED}`, JSON.stringify(membershipsOf(actor))],
     ...fixed.flatMap((sql): Statement[] => (sql === undefined ? [] : [[sql]])),
     ...(['enquiry', 'disposition', 'trunk'] as const).flatMap((column) => equals(column, drill[column])),
   ];

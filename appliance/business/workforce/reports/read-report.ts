@@ -252,12 +252,33 @@ class ReportReader {
   }
 }
 
-/** @throws PANEL_BAD_REQUEST for an invalid filter. */
+/** The ratings of an hour or an agent would tell a department which caller has given which (docs/adr/0183). */
+function withoutRatings(report: Report): Report {
+  const none = { ratings: 0, satisfied: 0, ratingSum: 0 };
+  const inRows = (rows: Report['trend']): Report['trend'] =>
+    rows.map(({ id, figures }) => ({ id, figures: { ...figures, ...none } }));
+  return {
+    ...report,
+    totals: { ...report.totals, ...none },
+    previous: { ...report.previous, totals: { ...report.previous.totals, ...none } },
+    trend: inRows(report.trend),
+    departments: inRows(report.departments),
+    agents: inRows(report.agents),
+    channels: inRows(report.channels),
+  };
+}
+
+/**
+ * @param memberships The reader's own departments. A report that covers one of them has no ratings.
+ * @throws PANEL_BAD_REQUEST for an invalid filter.
+ */
 export async function readReport(
   context: ReportContext,
   filter: Filter,
   scope: CallerScope,
+  memberships: readonly string[] = [],
 ): Promise<Report> {
   checkFilter(filter, scope);
-  return new ReportReader(context, filter, scope).read();
+  const report = await new ReportReader(context, filter, scope).read();
+  return memberships.some((id) => (filter.department ?? id) === id) ? withoutRatings(report) : report;
 }

@@ -14,7 +14,7 @@ import { isProven, prove } from '#cluster/store/proofs.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { ServiceContext } from '../../base/context.js';
 import { checkDepartment, type Actor } from '../../base/model/actor.js';
-import { callerScopeOf, isInScope } from '../../base/model/roles.js';
+import { callerScopeOf, isInScope, membershipsOf } from '../../base/model/roles.js';
 import { REPORT_READERS } from './model/roles.js';
 import { coveredDays, nextDueWallMs } from './model/schedule-times.js';
 import { readReport } from './read-report.js';
@@ -155,7 +155,7 @@ export class Schedules {
     const scope = callerScopeOf(owner);
     if (department !== undefined && !isInScope(scope, department)) return { kind: 'owner', detail: '' };
     const [first, last] = coveredDays(settings, clock.wallMs(), timeZone);
-    const report = await readReport(this.#context, { ...settings, first, last }, scope);
+    const report = await readReport(this.#context, { ...settings, first, last }, scope, membershipsOf(owner));
     // A mail system may drop a message whose ID it has seen.
     const edition = isByHand ? randomUUID() : `${encodeURIComponent(scheduleId)}-${first}-${last}`;
     return this.#mailer.send(`report-${edition}`, settings, report);

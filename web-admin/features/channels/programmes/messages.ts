@@ -92,7 +92,7 @@ export const messages = {
     en: 'Give the nurses a task for each patient who was not reached',
     zh: '未联系上的患者生成护士任务',
   },
-  'programme.afterContact': { en: 'A call or chat', zh: '通话或咨询' },
+  'followUpTrigger.contact': { en: 'A call or chat', zh: '通话或咨询' },
   'programme.following': { en: '{count} enrolled', zh: '随访中 {count} 人' },
   'programme.unreached': { en: '{count} not reached', zh: '{count} 人未联系上' },
   'programme.min': { en: 'Lowest', zh: '最小' },
@@ -469,15 +469,11 @@ export const messages = {
 
   'surveys.outbound': { en: 'Data that leaves the hospital', zh: '外发数据清单' },
   'surveys.editorHelp': {
-    en: 'The first question is a rating, and gives the score. A keypad survey asks only the ratings and yes-or-no questions that have a prompt, and names the keys itself. To ask something different, add a question: an edited one keeps its results.',
-    zh: '第一题须为评分题，其答案即满意度得分。按键评价只播报设有提示音的评分题和是/否题，按键说明由系统自动播报。修改题目会保留其历史结果；如需询问其他内容，请新增题目。',
+    en: 'The first question is a rating, and gives the score. A keypad survey asks only the ratings and yes-or-no questions that have a prompt, and names the keys itself. A flagged rating opens a ticket.',
+    zh: '第一题须为评分题，其答案即满意度得分。按键评价只播报设有提示音的评分题和是/否题，按键说明由系统自动播报。被标记的评分会自动建单。',
   },
   'surveys.prompt': { en: 'Prompt for the keypad survey', zh: '按键评价的提示音' },
   'surveys.webOnly': { en: 'Not asked by phone', zh: '电话中不播报' },
-  'surveys.deleteSure': {
-    en: 'Delete this survey? Its results will no longer be shown.',
-    zh: '删除此问卷？其结果将不再显示。',
-  },
   'surveys.addPrompt': { en: 'Create a prompt', zh: '新建提示音' },
   'surveys.samplingHelp': {
     en: "A department's own rule takes precedence over one for all departments. A contact gets at most one survey, and an emergency gets none. The keypad survey starts when the agent hangs up first; a caller who does not get it can get an SMS link.",
@@ -488,11 +484,8 @@ export const messages = {
   'surveys.addRule': { en: 'Add a rule', zh: '添加规则' },
   'surveys.allDepartments': { en: 'All departments', zh: '全部科室' },
   'surveys.percent': { en: 'Sample', zh: '抽样比例' },
-  'surveys.lowScoreMax': { en: 'Open a ticket', zh: '低分自动建单' },
-  'surveys.noTickets': { en: 'Never', zh: '不建单' },
-  'surveys.scoreAtMost': { en: 'For a score of {score} or less', zh: '{score} 分及以下' },
-  'surveys.ticketDepartment': { en: 'Department of the ticket', zh: '工单受理科室' },
-  'surveys.ratedDepartment': { en: 'The department that was rated', zh: '被评价的科室' },
+  'surveys.complaintsOffice': { en: 'The complaints office', zh: '投诉管理科室' },
+  'surveys.asking': { en: 'Asking', zh: '邀请评价' },
   'surveys.repeatAfterDays': { en: 'Days before a number is asked again', zh: '同一号码的调查间隔（天）' },
   'surveys.waiting': { en: 'Links waiting to be sent: {count}.', zh: '待发送链接：{count} 条。' },
   'surveys.contacted': {
@@ -519,7 +512,6 @@ export const messages = {
     en: 'CA certificate, unless it is a public one (PEM)',
     zh: 'CA 证书（PEM，公共 CA 无需填写）',
   },
-  'surveys.validDays': { en: 'A link is valid for (days)', zh: '链接有效期（天）' },
   'surveys.fromHour': { en: 'Send from (hour)', zh: '发送开始（时）' },
   'surveys.toHour': { en: 'Send until (hour)', zh: '发送结束（时）' },
   'surveys.test': { en: 'Test the connection', zh: '测试连接' },

@@ -1,4 +1,4 @@
-/** Routes for the results of a programme. Its ID is that of a plan, or `survey.` and that of a questionnaire. */
+/** Routes for the results of a programme. */
 import { buffer } from 'node:stream/consumers';
 import Type from 'typebox';
 import { frozen, strict, text } from '#appliance/business/base/schemas.js';

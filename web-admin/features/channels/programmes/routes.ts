@@ -50,6 +50,7 @@ import {
   PlanRevision,
   PlanView,
 } from '#appliance/business/channels/programmes/schemas.js';
+import { isSurveyId } from '#appliance/business/channels/programmes/model/survey.js';
 import { agentOf } from '#appliance/business/patients/tasks/index.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
@@ -67,12 +68,13 @@ import { followUpErrors } from './errors.js';
 import type { Parts } from './feature.js';
 import { importPatients } from './import.js';
 import { hints } from './messages.js';
+import { PROGRAMME_READERS } from './model/results.js';
 
 const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: requestHints.day.en });
 
 const PlanParams = Type.Object({
   id: Type.String({
-    pattern: '^[a-z0-9-]{1,40}$',
+    pattern: '^(survey\\.)?[a-z0-9-]{1,40}$',
     description: hints.longId.en,
   }),
 });
@@ -95,8 +97,8 @@ const route = routeWith<Parts>();
 
 export const routes = {
   'GET /api/programmes': route({
-    summary: "List the follow-up plans and satisfaction programmes of the user's departments",
-    access: PLAN_MANAGERS,
+    summary: "List the programmes of the user's departments, and the surveys after a call or chat",
+    access: PROGRAMME_READERS,
     response: Type.Array(PlanView),
     handle: ({ context, account }) => listPlans(context, account),
   }),
@@ -105,7 +107,8 @@ export const routes = {
     access: PLAN_MANAGERS,
     params: PlanParams,
     body: EditedPlan,
-    async handle({ context, account, params: { id }, body, audit }) {
+    async handle({ parts, context, account, params: { id }, body, audit }) {
+      if (isSurveyId(id)) await assertNoUpgrade(parts);
       await savePlan(context, account, id, body);
       audit('followUpPlanSaved', id, { name: body.name });
     },
@@ -194,7 +197,8 @@ export const routes = {
     access: PLAN_MANAGERS,
     params: PlanParams,
     body: Type.Object({ isEnrolling: flag }, strict),
-    async handle({ context, account, params: { id }, body, audit }) {
+    async handle({ parts, context, account, params: { id }, body, audit }) {
+      if (isSurveyId(id)) await assertNoUpgrade(parts);
       await setEnrolling(context, account, id, body.isEnrolling);
       audit(body.isEnrolling ? 'followUpPlanResumed' : 'followUpPlanPaused', id);
     },
@@ -203,7 +207,8 @@ export const routes = {
     summary: 'Pause the enrolment, and end that of every patient for good; audited',
     access: PLAN_MANAGERS,
     params: PlanParams,
-    async handle({ context, account, params: { id }, audit }) {
+    async handle({ parts, context, account, params: { id }, audit }) {
+      if (isSurveyId(id)) await assertNoUpgrade(parts);
       await endPlan(context, account, id);
       audit('followUpPlanEnded', id);
     },

@@ -230,8 +230,8 @@ export const messages = {
     zh: '同一号码在此前 24 小时内来过电的来电 ÷ 有主叫号码的来电。',
   },
   'kpiHelp.csat': {
-    en: 'CSAT: survey ratings of {score} or 5 ÷ all ratings, counted on the day of the contact.',
-    zh: '评分为 {score} 分或 5 分的评价 ÷ 全部评价（CSAT），计入联络当天。',
+    en: 'CSAT: survey ratings of {score} or 5 ÷ all ratings, counted on the day of the contact. Members of a department see its ratings only under Outreach → Results.',
+    zh: '评分为 {score} 分或 5 分的评价 ÷ 全部评价（CSAT），计入联络当天。科室成员只能在“问卷结果”中查看本科室的评分。',
   },
   'kpiHelp.meanRating': { en: 'The mean survey rating, from 1 to 5.', zh: '满意度评分的平均值，1 至 5 分。' },
   'kpiHelp.responseSla': {

@@ -2,7 +2,7 @@
 import type { FastifyReply } from 'fastify';
 import Type from 'typebox';
 import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
-import { callerScopeOf } from '#appliance/business/base/model/roles.js';
+import { callerScopeOf, membershipsOf } from '#appliance/business/base/model/roles.js';
 import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { readContacts, readReport, RollUp, Schedules } from '#appliance/business/workforce/reports/index.js';
 import { reportHints } from '#appliance/business/workforce/reports/model/hints.js';
@@ -37,7 +37,7 @@ const ofSchedule = Type.Object({ scheduleId: text(64, hints.schedule.en) }, stri
 const file = { response: Type.String(), produces: 'application/octet-stream' } as const;
 
 function getReport(parts: Parts, filter: Filter, { account }: Session): Promise<Report> {
-  return readReport(parts.context, filter, callerScopeOf(account));
+  return readReport(parts.context, filter, callerScopeOf(account), membershipsOf(account));
 }
 
 function asFile(reply: FastifyReply, name: string, format: Format): FastifyReply {

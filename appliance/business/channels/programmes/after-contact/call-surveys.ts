@@ -6,12 +6,12 @@ import { decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { SurveyChannel } from '#cluster/schema/survey-types.js';
-import type { SurveySettings } from '#cluster/schema/surveys.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { NumberPlanSource } from '../../../base/number-plan-source.js';
+import { sendsLinks } from '../model/survey.js';
 import type { SurveyLinks } from './survey-links.js';
-import { BATCH, findSampled, type Contact, type SurveyResponses } from './survey-responses.js';
-import { sendsLinks } from './survey-settings.js';
+import { BATCH, findSampled, questionnaireIdOf, type Contact, type SurveyResponses } from './survey-responses.js';
+import type { Survey } from './surveys.js';
 
 type CallRow = ResultRow<typeof SERVED_CALLS>;
 type KeypadRow = ResultRow<typeof KEYPAD_SURVEYS>;
@@ -59,20 +59,21 @@ export class CallSurveys {
   }
 
   /** Stores the keypad surveys that have ended within the given time. */
-  async storeKeypadSurveys(withinMs: number): Promise<void> {
+  async storeKeypadSurveys(surveys: readonly Survey[], withinMs: number): Promise<void> {
     const { store, clock } = this.#context;
     const rows = await store.readReplica([KEYPAD_SURVEYS, nowOf(clock) - withinMs]);
-    if (rows.length > 0) await store.write(rows.flatMap((row) => this.#planKeypadSurvey(row)));
+    const statements = rows.flatMap((row) => this.#planKeypadSurvey(surveys, row));
+    if (statements.length > 0) await store.write(statements);
   }
 
-  async createLinks(settings: SurveySettings): Promise<void> {
-    if (!sendsLinks(settings)) return;
+  async createLinks(surveys: readonly Survey[]): Promise<void> {
+    if (!surveys.some(({ isRunning, plan }) => isRunning && sendsLinks(plan))) return;
     const { store, clock } = this.#context;
     const sinceWallMs = nowOf(clock) - RECENT_MS;
     const rows = await store.readReplica([SERVED_CALLS, sinceWallMs - CALL_MS_MAX, sinceWallMs]);
     this.#skipped = new Set(rows.map(({ contactId }) => contactId).filter((id) => this.#skipped.has(id)));
     const sampled = rows.filter(
-      (row) => !this.#skipped.has(row.contactId) && findSampled(settings, { ...row, channel: 'sms' }),
+      (row) => !this.#skipped.has(row.contactId) && findSampled(surveys, { ...row, channel: 'sms' }),
     );
     if (sampled.length === 0) return;
     await this.#numberPlan.load();
@@ -82,23 +83,25 @@ export class CallSurveys {
       // The next run decides about a second call from the same number, when the first one's survey is stored.
       if (offers.has(contact.phone)) continue;
       const isMobile = this.#isMobile(contact.phone);
-      const questionnaire = isMobile ? await this.#responses.findQuestionnaire(contact) : undefined;
-      if (questionnaire === undefined) this.#skipped.add(contact.contactId);
-      else offers.set(contact.phone, this.#links.planOffer(contact, questionnaire, settings.links.validDays));
+      const survey = isMobile ? await this.#responses.findSurvey(contact) : undefined;
+      if (survey === undefined) this.#skipped.add(contact.contactId);
+      else offers.set(contact.phone, this.#links.planOffer(contact, survey));
     }
     if (offers.size > 0) await store.write([...offers.values()].flat());
   }
 
-  #planKeypadSurvey({ wallMs, detail, ...row }: KeypadRow): readonly Statement[] {
+  #planKeypadSurvey(surveys: readonly Survey[], { wallMs, detail, ...row }: KeypadRow): readonly Statement[] {
     const contact = this.#contactOf(row, 'call');
     const { questionnaire = '', answers = '' } = JSON.parse(detail) as Readonly<Record<string, string>>;
-    const offer = this.#responses.planOffer(contact, questionnaire, wallMs);
+    const survey = surveys.find(({ id }) => questionnaireIdOf(id) === questionnaire);
+    if (survey === undefined) return [];
+    const offer = this.#responses.planOffer(contact, survey, wallMs);
     if (answers === '') return offer;
     const given = [...new URLSearchParams(answers)].map(([id, value]) => ({
-      question: { id, kind: 'rating' } as const,
+      question: survey.plan.questions.find((one) => one.id === id) ?? { id, kind: 'rating' as const, texts: { zh: '' } },
       value,
     }));
-    return [...offer, this.#responses.planAnswer(contact, given, wallMs)];
+    return [...offer, this.#responses.planAnswer(contact, survey, given, wallMs)];
   }
 
   /** Accepts national numbers. Only in China does the number itself show whether it is a mobile. */

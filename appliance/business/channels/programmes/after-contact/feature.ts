@@ -21,9 +21,10 @@ import { CallSurveys } from './call-surveys.js';
 import { LinkCourier } from './link-courier.js';
 import { exchange } from './outside-service.js';
 import { countUnsentLinks, SurveyLinks } from './survey-links.js';
-import { SurveyResponses, type Contact } from './survey-responses.js';
+import { questionnaireIdOf, SurveyResponses, type Contact } from './survey-responses.js';
 import type { CopyOf } from '../../../base/settings.js';
 import { surveySettings } from './survey-settings.js';
+import { listSurveys, migrateSurveys } from './surveys.js';
 
 /** Older CDRs are searched for surveys only once in this time. */
 const RECENT_MS = 10 * 60_000;
@@ -43,7 +44,7 @@ export class SurveysFeature implements Feature {
   constructor(context: FeatureContext, sms: SmsPort) {
     this.#context = context;
     this.#settings = surveySettings.follow(context);
-    this.#responses = new SurveyResponses(context, () => this.#settings.active.settings);
+    this.#responses = new SurveyResponses(context, () => listSurveys(context, this.#settings.active));
     this.#links = new SurveyLinks(context, this.#responses);
     this.#calls = new CallSurveys(context, this.#responses, this.#links);
     this.#courier = new LinkCourier(context, this.#links, sms);
@@ -87,13 +88,13 @@ export class SurveysFeature implements Feature {
       planCallSurvey: async ({ callId: contactId, departmentId: department, number: phone }) => {
         const contact = { contactId, channel: 'call', department, phone } as const;
         const found = this.#context.isServing()
-          ? await this.#responses.findQuestionnaire(contact)
+          ? await this.#responses.findSurvey(contact)
           : undefined;
         if (found === undefined) return { survey: null };
-        const questions = found.questions.flatMap(({ id, kind, promptId }) =>
+        const questions = found.plan.questions.flatMap(({ id, kind, promptId }) =>
           (kind === 'rating' || kind === 'yesNo') && promptId !== undefined ? { id, kind, promptId } : [],
         );
-        return { survey: { questionnaireId: found.id, questions } };
+        return { survey: { questionnaireId: questionnaireIdOf(found.id), questions } };
       },
     };
   }
@@ -135,10 +136,9 @@ export class SurveysFeature implements Feature {
         patientRef,
         phone: phone ?? '',
       };
-      const questionnaire = await this.#responses.findQuestionnaire(contact);
-      if (questionnaire === undefined) return undefined;
-      const { validDays } = this.#settings.active.settings.links;
-      await this.#context.store.write(this.#links.planOffer(contact, questionnaire, validDays));
+      const survey = await this.#responses.findSurvey(contact);
+      if (survey === undefined) return undefined;
+      await this.#context.store.write(this.#links.planOffer(contact, survey));
       // Another node's token may have been stored first.
       link = await this.#links.findOfContact(contactId);
     }
@@ -173,17 +173,19 @@ export class SurveysFeature implements Feature {
     if (!dataKey.isLoaded) return AGAIN;
     await this.#settings.load();
     const { version, settings } = this.#settings.active;
-    // The default settings have no survey after calls.
-    if (version > 0) {
+    const surveys = await this.#responses.listSurveys();
+    const awaitsUpgrade = this.#context.isServing() && (await migrateSurveys(this.#context, surveys));
+    // A new site has no survey after calls.
+    if (version > 0 || surveys.some(({ isInherited }) => !isInherited)) {
       const isLongScan = Math.abs(clock.wallMs() - this.#longScanWallMs) >= RECENT_MS;
-      await this.#calls.storeKeypadSurveys(isLongScan ? CDR_LATE_MS : RECENT_MS);
+      await this.#calls.storeKeypadSurveys(surveys, isLongScan ? CDR_LATE_MS : RECENT_MS);
       if (isLongScan) this.#longScanWallMs = clock.wallMs();
-      await this.#calls.createLinks(settings);
+      if (settings.links.url !== undefined) await this.#calls.createLinks(surveys);
       void this.#delivery.run();
     }
     await this.#responses.openTickets();
     // Links wait for the hours of sending or for the gateway, and an outside service must be asked for its answers.
-    return (await countUnsentLinks(this.#context)) > 0 || (await this.#links.hasOutsideLinks())
+    return awaitsUpgrade || (await countUnsentLinks(this.#context)) > 0 || (await this.#links.hasOutsideLinks())
       ? AGAIN
       : IDLE;
   }

@@ -92,13 +92,13 @@ export class LinkCourier {
   async #store({ answerKeys }: ActiveSurveySettings, answers: FetchedAnswers['answers']): Promise<void> {
     const { store, log } = this.#context;
     const encrypted = new Map(answers.map((answer) => [answer.tokenHash, answer.sealed]));
-    const statements = (await this.#links.findByHashes([...encrypted.keys()])).flatMap((link) => {
+    const planned = (await this.#links.findByHashes([...encrypted.keys()])).map((link) => {
       const tokenHash = hashToken(link.token);
       const values =
         answerKeys && findDecryptedAnswers(answerKeys, tokenHash, encrypted.get(tokenHash) ?? '');
-      const statement = this.#links.planAnswer(link, values ?? []);
-      return statement === undefined ? [] : [statement];
+      return this.#links.planAnswer(link, values ?? []);
     });
+    const statements = (await Promise.all(planned)).filter((one) => one !== undefined);
     if (statements.length > 0) await store.write(statements);
     const count = answers.length - statements.length;
     if (count > 0) log.warn({ count }, 'discarded survey answers that are invalid or have no link');

@@ -1,4 +1,4 @@
-/** The views of a response and of the settings. */
+/** The views of a response and of the settings for links. */
 import Type, { type Static } from 'typebox';
 import { SURVEY_CHANNELS } from '#cluster/schema/survey-types.js';
 import type { SurveySettings } from '#cluster/schema/surveys.js';

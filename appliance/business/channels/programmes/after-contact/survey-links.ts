@@ -10,10 +10,10 @@ import type { SurveyPage } from '#cluster/rules/surveys/form.js';
 import { FORM_KINDS, type FormQuestion } from '#cluster/schema/survey-types.js';
 import { textIn } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { Question } from '#cluster/schema/questionnaire.js';
-import type { Survey } from '#cluster/schema/surveys.js';
 import type { DataContext } from '../../../base/context.js';
 import type { FeatureContext } from '../../../base/feature.js';
-import { BATCH, type Contact, type SurveyResponses } from './survey-responses.js';
+import { BATCH, questionnaireIdOf, type Contact, type SurveyResponses } from './survey-responses.js';
+import type { Survey } from './surveys.js';
 
 /** The content of `survey_links.sealed`. It has its own copy of the questions, which later edits do not change. */
 interface LinkContent {
@@ -24,13 +24,14 @@ interface LinkContent {
 
 export interface Link extends LinkContent {
   readonly contactId: string;
+  readonly questionnaireId: string;
   readonly patientRef: string | null;
   readonly expiresWallMs: number;
   readonly isAnswered: boolean;
 }
 
 const FIELD = 'survey_links.sealed';
-const LINKS = `SELECT contact_id, expires_wall_ms, link.sealed, answered_wall_ms, patient_ref
+const LINKS = `SELECT contact_id, expires_wall_ms, link.sealed, answered_wall_ms, patient_ref, questionnaire_id
   FROM survey_links link JOIN survey_responses USING (contact_id)`;
 const IS_UNSENT = "state = 'new' AND expires_wall_ms > ?";
 
@@ -52,7 +53,8 @@ export class SurveyLinks {
   }
 
   /** Plans a survey with its link, unless the contact has had a survey. */
-  planOffer(contact: Contact, { id, questions }: Survey, validDays: number): readonly Statement[] {
+  planOffer(contact: Contact, survey: Survey): readonly Statement[] {
+    const { questions, validDays } = survey.plan;
     const { dataKey, clock } = this.#context;
     const token = randomBytes(16).toString('base64url');
     const link: Statement = [
@@ -67,15 +69,17 @@ export class SurveyLinks {
         JSON.stringify({ token, phone: contact.phone, questions } satisfies LinkContent),
       ),
     ];
-    return [link, ...this.#responses.planOffer(contact, id, clock.wallMs())];
+    return [link, ...this.#responses.planOffer(contact, survey, clock.wallMs())];
   }
 
   /** Returns undefined if the values are not valid answers. */
-  planAnswer(link: Link, values: readonly string[]): Statement | undefined {
+  async planAnswer(link: Link, values: readonly string[]): Promise<Statement | undefined> {
     const valid = findValidAnswers(formQuestionsOf(link), values);
     if (valid === undefined) return undefined;
     const answers = link.questions.map((question, at) => ({ question, value: valid[at] ?? '' }));
-    return this.#responses.planAnswer(link, answers, this.#context.clock.wallMs());
+    const surveys = await this.#responses.listSurveys();
+    const survey = surveys.find(({ id }) => questionnaireIdOf(id) === link.questionnaireId);
+    return this.#responses.planAnswer(link, survey, answers, this.#context.clock.wallMs());
   }
 
   async findOfContact(contactId: string): Promise<Link | undefined> {
@@ -99,7 +103,7 @@ export class SurveyLinks {
     if (link.isAnswered) return { state: 'used' };
     const questions = formQuestionsOf(link);
     if (values === undefined) return { state: 'open', questions };
-    const answer = this.planAnswer(link, values);
+    const answer = await this.planAnswer(link, values);
     if (answer === undefined) return { state: 'incomplete', questions };
     await store.write([answer]);
     return { state: 'thanks' };
@@ -126,6 +130,7 @@ export class SurveyLinks {
     return rows.map((row) => ({
       ...(JSON.parse(this.#context.dataKey.decrypt(FIELD, row.sealed)) as LinkContent),
       contactId: row.contact_id,
+      questionnaireId: row.questionnaire_id,
       patientRef: row.patient_ref,
       expiresWallMs: row.expires_wall_ms,
       isAnswered: typeof row.answered_wall_ms === 'number',

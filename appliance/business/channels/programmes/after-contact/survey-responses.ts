@@ -4,8 +4,6 @@
  */
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
-import { sha256Of } from '#cluster/base/sha256.js';
-import { prove } from '#cluster/store/proofs.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
@@ -14,16 +12,18 @@ import { planOpenTicket, type NewTicket } from '../../../patients/tickets/open-t
 import { loadParties } from '../../../patients/tickets/parties.js';
 import { loadSla } from '../../../patients/tickets/sla.js';
 import { surveyTicketId, type SurveyChannel } from '#cluster/schema/survey-types.js';
-import { answerText, kindOf } from '#cluster/rules/questionnaires/model/questionnaire.js';
+import { answerText, effectOf, kindOf } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { Question } from '#cluster/schema/questionnaire.js';
-import type { Survey, SurveySettings } from '#cluster/schema/surveys.js';
-import type { DataContext } from '../../../base/context.js';
-import { SURVEY_PREFIX } from '../model/figures.js';
+import { routeLowScore } from '../model/anonymity.js';
+import { isComplaint } from '../model/free-text.js';
+import { SURVEY_PREFIX } from '../model/survey.js';
+import { withCurrentLimits } from '../model/versions.js';
 import { LOW_SCORE } from '../model/ticket-texts.js';
 import { isSampled } from '../model/decide-enrolments.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { isSameNumber } from '../../../base/model/directory-lookups.js';
 import { NumberPlanSource } from '../../../base/number-plan-source.js';
+import { planInheritedVersion, type Survey } from './surveys.js';
 
 declare module '#cluster/store/table-rows.js' {
   interface ColumnValues {
@@ -41,8 +41,9 @@ export interface Contact {
   readonly phone: string;
 }
 
-export interface Answer {
-  readonly question: Pick<Question, 'id' | 'kind'>;
+interface Answer {
+  /** As it was asked. */
+  readonly question: Question;
   /** Empty if the question was skipped. */
   readonly value: string;
 }
@@ -62,36 +63,28 @@ const LOW_SCORES = `SELECT contact_id AS contactId, channel, department, patient
   (SELECT lower(value ->> 'account') FROM config_versions c, json_each(c.json, '$.config.agents')
     WHERE c.kind = 'staff' AND c.is_active = 1 AND value ->> 'id' = agent) AS rated /* string | null */,
   (SELECT content ->> 'questions' FROM follow_up_versions WHERE id = asked_version_id) AS asked /* string | null */,
-  questionnaire_id AS questionnaireId FROM survey_responses WHERE ticket = 'due' LIMIT ?`;
+  '${SURVEY_PREFIX}' || questionnaire_id AS surveyId /* string */ FROM survey_responses WHERE ticket = 'due' LIMIT ?` as const;
 
 export function openPersonal(dataKey: DataKeyPort, encrypted: string | null): Personal {
   return encrypted === null ? { phone: '' } : (JSON.parse(dataKey.decrypt(FIELD, encrypted)) as Personal);
 }
 
-/** Records the wording of a survey among the versions of all programmes, so that its answers stay with it after an edit. */
-export function planSurveyVersion({ dataKey, clock }: DataContext, { id, questions }: Survey) {
-  const content = JSON.stringify({ questions });
-  const row = { id: sha256Of(`${id} ${content}`).slice(0, 32), content, approved_by: '' };
-  const sql = `INSERT INTO follow_up_versions (id, plan_id, version, content, approved_by, wall_ms, proof)
-    SELECT ?1, ?2, COUNT(*) + 1, ?3, '', ?4, ?5 FROM follow_up_versions WHERE plan_id = ?2 ON CONFLICT DO NOTHING`;
-  const proof = prove(dataKey, 'follow_up_versions', row);
-  const statement: Statement = [sql, row.id, SURVEY_PREFIX + id, content, nowOf(clock), proof];
-  return { versionId: row.id, statement };
-}
-
-/** Returns the questionnaire if the contact is in the sample. It depends on the ID alone, so all nodes agree. */
+/** Returns the survey whose sample has the contact. That depends on the contact's ID alone, so all nodes agree. */
 export function findSampled(
-  { rules, questionnaires }: SurveySettings,
+  surveys: readonly Survey[],
   { contactId, channel, department }: Pick<Contact, 'contactId' | 'channel' | 'department'>,
 ): Survey | undefined {
-  const ofChannel = rules.filter((rule) => rule.channel === channel);
+  const ofChannel = surveys
+    .flatMap((survey) => (survey.isRunning ? (survey.plan.rules ?? []) : []).map((rule) => ({ ...rule, survey })))
+    .filter((rule) => rule.channel === channel);
   const rule =
     ofChannel.find(({ departmentId }) => departmentId === department) ??
     ofChannel.find(({ departmentId }) => departmentId === undefined);
-  return isSampled({ percent: rule?.percent ?? 0 }, channel, contactId)
-    ? questionnaires.find(({ id }) => id === rule?.questionnaireId)
-    : undefined;
+  return rule !== undefined && isSampled(rule, channel, contactId) ? rule.survey : undefined;
 }
+
+/** The tables and the CDRs name a survey without the prefix. */
+export const questionnaireIdOf = (surveyId: string): string => surveyId.slice(SURVEY_PREFIX.length);
 
 function describeAnswers(questions: readonly Question[], json: string): readonly string[] {
   const values = JSON.parse(json) as Readonly<Record<string, number>>;
@@ -106,28 +99,27 @@ function describeAnswers(questions: readonly Question[], json: string): readonly
 
 export class SurveyResponses {
   readonly #context: FeatureContext;
-  readonly #settings: () => SurveySettings;
   readonly #numberPlan: NumberPlanSource;
+  readonly listSurveys: () => Promise<readonly Survey[]>;
 
-  constructor(context: FeatureContext, settings: () => SurveySettings) {
+  constructor(context: FeatureContext, listSurveys: () => Promise<readonly Survey[]>) {
     this.#context = context;
-    this.#settings = settings;
+    this.listSurveys = listSurveys;
     this.#numberPlan = new NumberPlanSource(context.store);
   }
 
   /** Like `findSampled`, but leaves out a number that was asked recently. */
-  async findQuestionnaire(contact: Omit<Contact, 'agent' | 'patientRef'>): Promise<Survey | undefined> {
+  async findSurvey(contact: Omit<Contact, 'agent' | 'patientRef'>): Promise<Survey | undefined> {
     const { store, dataKey, clock } = this.#context;
-    const settings = this.#settings();
-    const questionnaire = findSampled(settings, contact);
+    const survey = findSampled(await this.listSurveys(), contact);
+    const restDays = survey?.plan.restDays;
     const hashes = partyHashes(dataKey, contact.phone);
-    if (questionnaire === undefined || hashes.length === 0 || settings.repeatAfterDays === 0)
-      return questionnaire;
+    if (restDays === undefined || hashes.length === 0) return survey;
     const recent = await store.readReplica([
       `SELECT sealed /* string */ FROM survey_responses WHERE phone_hash IN (${hashes.map(() => '?').join(', ')})
         AND offered_wall_ms > ? AND contact_id <> ?`,
       ...hashes,
-      nowOf(clock) - settings.repeatAfterDays * DAY_MS,
+      nowOf(clock) - restDays * DAY_MS,
       contact.contactId,
     ]);
     if (recent.length > 0) await this.#numberPlan.load();
@@ -135,13 +127,11 @@ export class SurveyResponses {
     const wasAsked = recent.some(({ sealed }) =>
       isSameNumber(site, contact.phone, openPersonal(dataKey, sealed).phone),
     );
-    return wasAsked ? undefined : questionnaire;
+    return wasAsked ? undefined : survey;
   }
 
-  planOffer(contact: Contact, questionnaireId: string, wallMs: number): readonly Statement[] {
+  planOffer(contact: Contact, survey: Survey, wallMs: number): readonly Statement[] {
     const { dataKey } = this.#context;
-    const survey = this.#settings().questionnaires.find(({ id }) => id === questionnaireId);
-    const version = survey && planSurveyVersion(this.#context, survey);
     const { contactId, channel, department, agent, patientRef, phone } = contact;
     const offer: Statement = [
       `INSERT INTO survey_responses
@@ -151,19 +141,20 @@ export class SurveyResponses {
       channel,
       department,
       agent,
-      questionnaireId,
+      questionnaireIdOf(survey.id),
       Math.floor(wallMs),
       partyHashes(dataKey, phone)[0] ?? null,
       patientRef,
       dataKey.encrypt(FIELD, JSON.stringify({ phone } satisfies Personal)),
-      version?.versionId ?? null,
+      survey.versionId,
     ];
-    return version === undefined ? [offer] : [version.statement, offer];
+    return survey.isInherited ? [planInheritedVersion(this.#context, survey), offer] : [offer];
   }
 
-  /** Only the first answer to a survey is stored. */
+  /** Only the first answer to a survey is stored. The limits in force judge it. */
   planAnswer(
     { contactId, phone }: Pick<Contact, 'contactId' | 'phone'>,
+    survey: Survey | undefined,
     answers: readonly Answer[],
     wallMs: number,
   ): Statement {
@@ -171,14 +162,17 @@ export class SurveyResponses {
     const numbers = given.filter(({ question }) => kindOf(question) !== 'comment');
     const comments = given.filter(({ question }) => kindOf(question) === 'comment');
     const comment = comments.map(({ value }) => value).join('\n');
-    const score = Number(answers[0]?.value);
+    const asked = { questions: numbers.map(({ question }) => question) };
+    const isFlagged = withCurrentLimits(asked, survey?.plan ?? asked).questions.some(
+      (question, at) => effectOf(question, numbers[at]?.value ?? '').level !== 'normal',
+    );
     return [
       `UPDATE survey_responses SET answered_wall_ms = ?, score = ?, answers = ?, ticket = ?, sealed = ?
         WHERE contact_id = ? AND answered_wall_ms IS NULL`,
       Math.floor(wallMs),
-      score,
+      Number(answers[0]?.value),
       JSON.stringify(Object.fromEntries(numbers.map(({ question, value }) => [question.id, Number(value)]))),
-      score <= this.#settings().lowScoreMax ? 'due' : null,
+      isFlagged || isComplaint(comment) ? 'due' : null,
       this.#context.dataKey.encrypt(FIELD, JSON.stringify({ phone, comment } satisfies Personal)),
       contactId,
     ];
@@ -190,10 +184,11 @@ export class SurveyResponses {
     const rows = await store.readReplica([LOW_SCORES, BATCH]);
     if (rows.length === 0) return;
     const findDueTimes = await loadSla(this.#context);
-    const { partiesOf } = await loadParties(this.#context);
+    const { office, partiesOf } = await loadParties(this.#context);
+    const surveys = await this.listSurveys();
     await store.write(
       rows.flatMap((row): Statement[] => {
-        const ticket = this.#ticketOf(row);
+        const ticket = this.#ticketOf(row, office, surveys.find(({ id }) => id === row.surveyId));
         return [
           planOpenTicket(dataKey, findDueTimes, { ...ticket, ...partiesOf(ticket) }),
           ["UPDATE survey_responses SET ticket = 'opened' WHERE contact_id = ?", row.contactId],
@@ -202,17 +197,14 @@ export class SurveyResponses {
     );
   }
 
-  #ticketOf({ contactId, ...row }: LowScore): NewTicket {
+  #ticketOf({ contactId, ...row }: LowScore, office: string, survey: Survey | undefined): NewTicket {
     const { dataKey, clock } = this.#context;
-    const { questionnaires, ticketDepartmentId } = this.#settings();
     const { phone, comment = '' } = openPersonal(dataKey, row.sealed);
-    const current = questionnaires.find(({ id }) => id === row.questionnaireId)?.questions ?? [];
-    const questions = row.asked === null ? current : (JSON.parse(row.asked) as Question[]);
+    const questions = row.asked === null ? (survey?.plan.questions ?? []) : (JSON.parse(row.asked) as Question[]);
     return {
       ticketId: surveyTicketId(contactId),
-      type: 'complaint',
+      ...routeLowScore(row.department, survey?.plan.lowScoreDepartment, office),
       priority: row.score === 1 ? 'high' : 'normal',
-      department: ticketDepartmentId ?? row.department,
       channel: row.channel === 'chat' ? 'chatSurvey' : 'callSurvey',
       contactId,
       rated: row.rated ?? undefined,

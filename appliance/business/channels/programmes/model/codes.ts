@@ -1,7 +1,10 @@
 /** The codes of follow-up plans. They are stored, so never rename one. Pure. */
 
 /** `list`: staff enrol the patients, from a file or one by one. */
-export const PLAN_TRIGGERS = ['discharge', 'visit', 'list'] as const;
+export const PATIENT_TRIGGERS = ['discharge', 'visit', 'list'] as const;
+
+/** `contact`: a survey after a call or chat, which enrols no patient. */
+export const PLAN_TRIGGERS = [...PATIENT_TRIGGERS, 'contact'] as const;
 
 /** Only `clinical` questions need a clinician's approval and a verified patient, and are written to the HIS. */
 export const PLAN_PURPOSES = ['clinical', 'satisfaction'] as const;

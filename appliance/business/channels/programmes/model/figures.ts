@@ -9,9 +9,6 @@ export type Rated = (typeof RATED)[number];
 /** A group with fewer answers has no figure and no rank. */
 export const ANSWERS_MIN = 5;
 
-/** Starts the ID of a programme that follows a call or chat. The ID of its questionnaire follows. No plan's ID has a dot. */
-export const SURVEY_PREFIX = 'survey.';
-
 export const monthOf = (day: string): string => `${day.slice(0, 'YYYY-MM'.length)}-01`;
 
 export interface Sums {

@@ -129,17 +129,25 @@ export const followUpHints = defineHints('followUp', {
     zh: '第一题须为评分题，其答案即满意度得分。',
   },
   formKinds: {
-    en: 'After a call or chat, use ratings, yes or no, and remarks, without branches.',
-    zh: '通话或咨询后的问卷只能使用评分题、是/否题和留言，且不能跳转。',
+    en: 'After a call or chat, ask up to ten ratings, yes-or-no questions and remarks, without branches or a total score.',
+    zh: '通话或咨询后的问卷最多 10 题，只能使用评分题、是/否题和留言，且不能跳转或计总分。',
   },
   keypadPrompt: {
     en: 'A keypad survey uses this questionnaire. Choose a prompt for its first question.',
     zh: '此问卷用于按键评价，请为第一题选择提示音。',
   },
-  oneRule: { en: 'Keep one rule for each channel and department.', zh: '同一调查方式和科室只能有一条规则。' },
-  publicAddress: {
-    en: 'SMS links need an address. Save one under Settings → Public address, or use an outside service.',
-    zh: '短信链接需要网址。请在“设置 → 公网地址”中保存地址，或使用院外问卷服务。',
+  oneRule: {
+    en: 'Keep one rule for each channel and department, among all running surveys.',
+    zh: '所有运行中的评价问卷里，同一调查方式和科室只能有一条规则。',
+  },
+  wholeHospital: {
+    en: 'Only a survey after a call or chat has rules. Give it the purpose "satisfaction", an empty department, and an ID that starts with "survey.".',
+    zh: '只有通话与咨询评价可以设置规则。其用途须为 satisfaction，负责科室留空，编号以 survey. 开头。',
+  },
+  surveyRest: { en: 'Enter at most 180 days.', zh: '请填写不超过 180 的天数。' },
+  ratedByRule: {
+    en: "Choose a department that no rule names, such as the complaints office. It sees the caller's number.",
+    zh: '请选择未在规则中列出的科室，如投诉办。该科室会看到来电号码。',
   },
   httpsOutside: { en: 'Use an https address for an outside service.', zh: '院外服务须使用 https 地址。' },
   secondEditor: {

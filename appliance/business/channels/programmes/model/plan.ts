@@ -3,11 +3,13 @@ import { findQuestionnaireProblem, listEffects } from '#cluster/rules/questionna
 import { choicesOf, kindOf, type Effect } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { questionHints } from '#cluster/schema/question-hints.js';
 import type { Question } from '#cluster/schema/questionnaire.js';
+import { FORM_KINDS, QUESTIONS_MAX } from '#cluster/schema/survey-types.js';
 import type { Obstacle } from '../../campaigns/model/obstacles.js';
 import type { Plan } from '../schemas.js';
 import { FOLLOW_UP_CHANNELS, type FollowUpChannel } from './codes.js';
 import { EXAMPLE_PLANS } from './examples.js';
 import type { followUpHints } from './hints.js';
+import { findRepeatedRule, isSurvey } from './survey.js';
 
 export const isClinical = ({ purpose }: Pick<Plan, 'purpose'>): boolean => purpose !== 'satisfaction';
 
@@ -19,8 +21,12 @@ const NEUTRAL_WORDING = new Set(
   [...EXAMPLE_PLANS.values()].flatMap((plan) => (isClinical(plan) ? [] : plan.questions.flatMap(wordingOf))),
 );
 
-/** Wardline cannot tell whether a hospital's own wording is clinical or discloses a visit, so a clinician must read it. */
-export function needsClinician(plan: Pick<Plan, 'purpose' | 'questions' | 'corrections'>): boolean {
+/**
+ * Wardline cannot tell whether a hospital's own wording is clinical or discloses a visit, so a clinician must read it.
+ * A survey after a call or chat refers to no visit.
+ */
+export function needsClinician(plan: Pick<Plan, 'purpose' | 'questions' | 'corrections'> & Partial<Pick<Plan, 'trigger'>>): boolean {
+  if (isSurvey(plan)) return false;
   return (
     isClinical(plan) ||
     (plan.corrections ?? []).length > 0 ||
@@ -87,9 +93,31 @@ function findWideFlag({ questions, worryingScore }: Plan): PlanProblem | undefin
   return at < 0 ? undefined : { path: `questions.${String(at)}.kind`, hint: 'onlyLowScores' };
 }
 
-/** Finds the first breach of the rules that involve several fields. */
-export function findPlanProblem(plan: Plan): PlanProblem | undefined {
-  const { trigger, hisDepartments, diagnoses, days, everyDays, channels, questions } = plan;
+/** The keypad and the outside service ask every question in turn, and a number is erased after 180 days. */
+function findSurveyProblem(plan: Plan): PlanProblem | undefined {
+  const { department, rules = [], restDays = 0, questions, worryingScore } = plan;
+  if (isClinical(plan) || department !== '') return { path: 'trigger', hint: 'wholeHospital' };
+  if (restDays > 180) return { path: 'restDays', hint: 'surveyRest' };
+  const repeated = findRepeatedRule(rules);
+  if (repeated >= 0) return { path: `rules.${String(repeated)}.departmentId`, hint: 'oneRule' };
+  if (questions[0]?.kind !== 'rating') return { path: 'questions.0.kind', hint: 'firstIsRating' };
+  if (rules.some(({ channel }) => channel === 'call') && questions[0].promptId === undefined)
+    return { path: 'questions.0.promptId', hint: 'keypadPrompt' };
+  if (worryingScore !== undefined) return { path: 'worryingScore', hint: 'formKinds' };
+  const at = questions.findIndex(
+    (one, index) =>
+      index >= QUESTIONS_MAX ||
+      !FORM_KINDS.some((kind) => kind === kindOf(one)) ||
+      listEffects(one).some(({ next }) => next !== undefined),
+  );
+  return at < 0 ? undefined : { path: `questions.${String(at)}.kind`, hint: 'formKinds' };
+}
+
+function findEnrolmentProblem(plan: Plan): PlanProblem | undefined {
+  const { trigger, rules, hisDepartments, diagnoses, days, everyDays, channels, questions } = plan;
+  if (rules !== undefined) return { path: 'rules', hint: 'wholeHospital' };
+  if (days.length === 0) return { path: 'days', hint: 'days' };
+  if (channels.length === 0) return { path: 'channels', hint: 'atLeastOneChannel' };
   const hasCriteria = hisDepartments.length + diagnoses.length > 0;
   if (trigger === 'list' && hasCriteria) return { path: 'trigger', hint: 'noCriteria' };
   if (trigger !== 'list' && !hasCriteria && isClinical(plan))
@@ -98,7 +126,13 @@ export function findPlanProblem(plan: Plan): PlanProblem | undefined {
   // A call leaves out remarks whenever it cannot listen.
   if (channels.includes('call') && questions.every((one) => kindOf(one) === 'comment'))
     return { path: 'channels', hint: 'onlyRemarks' };
+  return undefined;
+}
+
+/** Finds the first breach of the rules that involve several fields. */
+export function findPlanProblem(plan: Plan): PlanProblem | undefined {
   return (
+    (isSurvey(plan) ? findSurveyProblem(plan) : findEnrolmentProblem(plan)) ??
     (isClinical(plan) ? undefined : (findClinicalPart(plan) ?? findWideFlag(plan))) ??
     findQuestionnaireProblem(plan)
   );

@@ -7,11 +7,14 @@ export const ENROLLERS = [...PLAN_MANAGERS, 'agent'] as const;
 export const PLAN_APPROVERS = ['clinician'] as const;
 export const FOLLOW_UP_SETTERS = ['dutyManager'] as const;
 
-/** These see the settings of the surveys after a call or chat, and the list of the data that leaves the hospital. */
+/** These see the settings for the links of surveys, and the list of the data that leaves the hospital. */
 export const SURVEY_VIEWERS = [...OPERATOR_ROLES, 'supervisor', 'complianceOfficer', 'auditor'] as const;
 
-/** These see their scores and comments; a supervisor only those of their departments. */
-export const RESULT_READERS = ['supervisor', 'dutyManager', 'complianceOfficer'] as const;
+/** These see the response to one call or chat, unless it rates a department of theirs. */
+export const RESPONSE_READERS = ['dutyManager', 'complianceOfficer'] as const;
+
+/** These see the surveys after a call or chat, and their results. A supervisor sees only those of their departments. */
+export const RESULT_READERS = ['supervisor', ...RESPONSE_READERS] as const;
 
 /** Returns the departments whose plans and patients a manager sees, or null for all of them. */
 export function findManaged({ roles, departments }: Actor): readonly string[] | null {

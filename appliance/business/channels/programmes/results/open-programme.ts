@@ -5,12 +5,12 @@ import { kindOf } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { Question } from '#cluster/schema/questionnaire.js';
 import type { ServiceContext } from '../../../base/context.js';
 import { scopeParameterOf, type Actor } from '../../../base/model/actor.js';
+import { membershipsOf } from '../../../base/model/roles.js';
 import { readClinicMap } from '../../../patients/access/index.js';
-import { readSurveySettings } from '../after-contact/survey-settings.js';
 import { isRated } from '../model/anonymity.js';
-import { monthOf, SURVEY_PREFIX, type Rated } from '../model/figures.js';
+import { monthOf, type Rated } from '../model/figures.js';
 import { isClinical } from '../model/plan.js';
-import { PLAN_MANAGERS, RESULT_READERS } from '../model/roles.js';
+import { isSurvey } from '../model/survey.js';
 import { seriesOf, type Version } from '../model/versions.js';
 import { findPlan } from '../plans.js';
 import type { Plan } from '../schemas.js';
@@ -58,37 +58,24 @@ function listSeries(versions: readonly Version[]): readonly Series[] {
 
 /** @throws PANEL_NOT_FOUND, also for a programme that the actor's roles or departments do not cover. */
 export async function openProgramme(context: ServiceContext, actor: Actor, id: string): Promise<Programme> {
-  const isSurvey = id.startsWith(SURVEY_PREFIX);
-  const surveys = isSurvey ? (await readSurveySettings(context)).settings.questionnaires : [];
   const plan = await findPlan(context, actor, id);
-  const current = plan ?? surveys.find((one) => SURVEY_PREFIX + one.id === id);
-  const readers = isSurvey ? ([...RESULT_READERS, 'integration'] as const) : PLAN_MANAGERS;
-  if (current === undefined || !readers.some((role) => actor.roles.includes(role)))
-    throw requestErrors.PANEL_NOT_FOUND({ what: 'programme', id });
+  if (plan === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'programme', id });
   const sql = 'SELECT content FROM follow_up_versions WHERE plan_id = ? ORDER BY version DESC';
-  const rows = await context.store.readLatest([sql, id]);
-  const versions = [current, ...rows.map(({ content }) => JSON.parse(content) as Version)];
-  const common = { id, name: current.name, questions: listSeries(versions) };
-  if (plan === undefined)
-    return {
-      ...common,
-      kind: 'survey',
-      rated: RATED_BY.contact,
-      scope: scopeParameterOf(actor),
-      closedUntil: null,
-      validDays: 0,
-    };
-  const plans = versions as readonly Plan[];
-  const map = await readClinicMap(context);
-  // An earlier version may have reached the clinics of another department.
-  const isReaderRated = plans.some((version) => actor.departments.some((one) => isRated(map, version, one)));
-  const validDays = Math.max(...plans.map((one) => one.validDays));
+  const [rows, map] = await Promise.all([context.store.readLatest([sql, id]), readClinicMap(context)]);
+  const versions = [plan, ...rows.map(({ content }) => JSON.parse(content) as Plan)];
+  // An earlier version may have rated another department.
+  const isReaderRated =
+    versions.some((version) => membershipsOf(actor).some((one) => isRated(map, version, one)));
+  const validDays = Math.max(...versions.map((one) => one.validDays));
   const openMonth = monthOf(addDays(dayOf(context.clock.wallMs(), context.timeZone), -validDays));
+  const purpose = isClinical(plan) ? 'clinical' : 'satisfaction';
   return {
-    ...common,
-    kind: isClinical(plan) ? 'clinical' : 'satisfaction',
+    id,
+    name: plan.name,
+    kind: isSurvey(plan) ? 'survey' : purpose,
+    questions: listSeries(versions),
     rated: RATED_BY[plan.trigger],
-    scope: null,
+    scope: isSurvey(plan) ? scopeParameterOf(actor) : null,
     closedUntil: isReaderRated ? addDays(openMonth, -1) : null,
     validDays,
   };

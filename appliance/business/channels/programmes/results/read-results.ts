@@ -29,12 +29,17 @@ const IN_SCOPE = '(?4 IS NULL OR department IN (SELECT value FROM json_each(?4))
 const ANSWERS = `programme_figures WHERE programme_id = ?1 AND wall_ms BETWEEN ?2 AND ?3 AND ${IN_SCOPE} AND series = ?5`;
 const CONTACTS = `follow_up_enrolments e CROSS JOIN follow_up_contacts c ON enrolment_id = e.id
   WHERE plan_id = ?1 AND opens_wall_ms BETWEEN ?2 AND ?3`;
+const RESPONSES = `survey_responses WHERE 'survey.' || questionnaire_id = ?1 AND offered_wall_ms BETWEEN ?2 AND ?3 AND ${IN_SCOPE}`;
 const REACH = {
   plan: `SELECT IFNULL(channel, '') AS channel /* string */, COUNT(*) AS due, SUM(answer_count > 0) AS answered /* number */,
       SUM(answer_count > 0 AND state = 'answered') AS completed /* number */
     FROM ${CONTACTS} AND ${IN_SCOPE} AND (step > 0 OR state NOT IN ('scheduled', 'cancelled', 'duplicate')) GROUP BY 1`,
   survey: `SELECT 'after.' || channel AS channel /* string */, COUNT(*) AS due, COUNT(score) AS answered /* number */, COUNT(score) AS completed /* number */
-    FROM survey_responses WHERE 'survey.' || questionnaire_id = ?1 AND offered_wall_ms BETWEEN ?2 AND ?3 AND ${IN_SCOPE} GROUP BY 1`,
+    FROM ${RESPONSES} GROUP BY 1`,
+} as const;
+const WAITING = {
+  plan: `SELECT COUNT(*) AS answers, MAX(opens_wall_ms) AS last /* number | null */ FROM ${CONTACTS} AND ${IN_SCOPE} AND answer_count > 0`,
+  survey: `SELECT COUNT(*) AS answers, MAX(offered_wall_ms) AS last /* number | null */ FROM ${RESPONSES} AND score IS NOT NULL`,
 } as const;
 const REMARKS_READ = 500;
 
@@ -176,10 +181,11 @@ async function readWaiting({ context, source, reachPeriod }: Query): Promise<Res
   if (closedUntil === null) return null;
   const openWallMs = periodOf([closedUntil, closedUntil], context.timeZone).to + 1;
   const [row] = await context.store.scan([
-    `SELECT COUNT(*) AS answers, MAX(opens_wall_ms) AS last /* number | null */ FROM ${CONTACTS} AND answer_count > 0`,
+    WAITING[source.kind === 'survey' ? 'survey' : 'plan'],
     id,
     Math.max(openWallMs, reachPeriod.from),
     reachPeriod.to,
+    source.scope,
   ]);
   if (typeof row?.last !== 'number') return null;
   const nextMonth = monthOf(addDays(monthOf(dayOf(row.last, context.timeZone)), 31));
@@ -222,20 +228,41 @@ export async function readAllResults(context: ServiceContext, actor: Actor, id: 
   return { ...results, name: query.source.name, rankings };
 }
 
-/** The remarks of a clinical programme are in its patients' records. Those of a few patients could be told apart. */
+/**
+ * Leaves out the remarks of a few patients, who could be told apart. The others are sorted by their text, because the
+ * order of time would help to tell who has written them.
+ */
+function anonymise(
+  { context, source }: Query,
+  answered: readonly { readonly wallMs: number; readonly texts: readonly string[] }[],
+): readonly Remark[] {
+  const groups = Map.groupBy(answered, ({ wallMs }) =>
+    source.closedUntil === null ? '' : monthOf(dayOf(wallMs, context.timeZone)),
+  );
+  return [...groups.values()]
+    .flatMap((group) => (group.length < ANSWERS_MIN ? [] : group))
+    .flatMap(({ texts }) => texts.filter(Boolean))
+    .toSorted()
+    .map((text) => ({ text }));
+}
+
+/** The remarks of a clinical programme are in its patients' records. */
 export async function listRemarks(
   context: ServiceContext,
   actor: Actor,
   id: string,
   days: ResultDays,
 ): Promise<readonly Remark[]> {
-  const { source, period } = await openQuery(context, actor, id, days);
+  const query = await openQuery(context, actor, id, days);
+  const { source, period } = query;
   if (source.kind === 'clinical') return [];
   if (source.kind === 'survey') {
     // A keypad survey has no remarks.
     const latest = `'survey.' || questionnaire_id = ?3 AND offered_wall_ms BETWEEN ?4 AND ?5 AND channel <> 'call'
       ORDER BY offered_wall_ms DESC LIMIT ${String(REMARKS_READ)}`;
     const responses = await listResponses(context, actor, latest, id, period.from, period.to);
+    if (source.closedUntil !== null)
+      return anonymise(query, responses.map(({ offeredWallMs, comment }) => ({ wallMs: offeredWallMs, texts: [comment] })));
     return responses.flatMap(({ comment, contactId }) =>
       comment === '' ? [] : { text: comment, contactId },
     );
@@ -246,17 +273,11 @@ export async function listRemarks(
     period.from,
     period.to,
   );
-  const groups = Map.groupBy(contacts, ({ opensWallMs }) =>
-    source.closedUntil === null ? '' : monthOf(dayOf(opensWallMs, context.timeZone)),
-  );
-  const texts = [...groups.values()]
-    .flatMap((group) => (group.length < ANSWERS_MIN ? [] : group))
-    .flatMap(({ plan, answers }) =>
-      answers.filter(({ questionId }) =>
-        plan.questions.some((one) => one.id === questionId && kindOf(one) === 'comment'),
-      ),
-    )
-    .flatMap(({ value }) => value || []);
-  // They are sorted by their text, because the order of time would help to tell who has written them.
-  return texts.toSorted().map((text) => ({ text }));
+  const answered = contacts.map(({ opensWallMs, plan, answers }) => ({
+    wallMs: opensWallMs,
+    texts: answers
+      .filter(({ questionId }) => plan.questions.some((one) => one.id === questionId && kindOf(one) === 'comment'))
+      .map(({ value }) => value),
+  }));
+  return anonymise(query, answered);
 }

@@ -1,11 +1,11 @@
 /** What the list, the results page and its export share. Pure. */
 import type { Directory } from '#appliance/business/base/directory.js';
 import { EXAMPLE_PLANS } from '#appliance/business/channels/programmes/model/examples.js';
+import { STANDARD_SURVEY } from '#appliance/business/channels/programmes/model/inherited-surveys.js';
 import { PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.js';
 import type { QuestionResult, Ranking } from '#appliance/business/channels/programmes/schemas.js';
 import { textIn } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { Question } from '#cluster/schema/questionnaire.js';
-import { DEFAULT_SURVEY_SETTINGS } from '#cluster/rules/surveys/model/default-surveys.js';
 
 export const PROGRAMME_READERS = [...PLAN_MANAGERS, 'complianceOfficer'] as const;
 
@@ -14,7 +14,7 @@ const CHANNELS = ['link', 'call', 'agent', 'after.call', 'after.chat', 'after.sm
 export const reachKeyOf = (channel: string) =>
   `followUpChannel.${CHANNELS.find((one) => one === channel) ?? 'none'}` as const;
 
-const BUILT_IN = [...EXAMPLE_PLANS.values(), ...DEFAULT_SURVEY_SETTINGS.questionnaires];
+const BUILT_IN = [...EXAMPLE_PLANS.values(), STANDARD_SURVEY];
 
 /** A built-in name is stored as its Chinese name, a space and its English name. Any other is shown as it was entered. */
 export function titleIn(name: string, language: 'zh' | 'en'): string {

@@ -1,6 +1,6 @@
 import {
   PLAN_MANAGERS,
-  RESULT_READERS,
+  RESPONSE_READERS,
   SURVEY_VIEWERS,
 } from '#appliance/business/channels/programmes/model/roles.ts';
 import { TICKET_TEXTS } from '#appliance/business/channels/programmes/model/ticket-texts.ts';
@@ -21,7 +21,7 @@ export const programmes: UiFeature = {
       component: lazyPage(() => import('./contact-survey.tsx')),
       area: 'side',
       position: 30,
-      roles: RESULT_READERS,
+      roles: RESPONSE_READERS,
     },
   ],
   storedTexts: TICKET_TEXTS,

@@ -42,10 +42,11 @@ export function useWhoText(): (plan: Plan) => string {
       .join(' · ');
 }
 
-export const channelsText = (t: Texts, plan: Plan): string =>
-  stepsOf(plan)
-    .flatMap((one) => (one === undefined ? [] : t(`followUpChannel.${one}`)))
-    .join(' → ');
+export function channelsText(t: Texts, plan: Plan): string {
+  const after = new Set(plan.rules?.map(({ channel }) => t(`followUpChannel.after.${channel}`)));
+  const steps = stepsOf(plan).flatMap((one) => (one === undefined ? [] : t(`followUpChannel.${one}`)));
+  return [...after].join(', ') || steps.join(' → ');
+}
 
 /** The approval covers both languages. */
 const bothTexts = ({ zh, en = '' }: Question['texts']): string => `${zh} ${en}`;

@@ -1,17 +1,15 @@
-/** The form of a programme: who, when, what and how. A survey after a call or chat is saved with the survey settings. */
+/** The form of a programme: who, when, what and how. */
 import { Form, Row } from 'antd';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { FOLLOW_UP_CHANNELS, PLAN_TRIGGERS } from '#appliance/business/channels/programmes/model/codes.ts';
+import { FOLLOW_UP_CHANNELS, PATIENT_TRIGGERS } from '#appliance/business/channels/programmes/model/codes.ts';
 import { isClinical, needsClinician, stepsOf } from '#appliance/business/channels/programmes/model/plan.ts';
 import { manages } from '#appliance/business/channels/programmes/model/roles.ts';
-import type { Plan, PlanView, SurveySettingsView } from '#appliance/business/channels/programmes/schemas.ts';
+import { isSurvey, SURVEY_PREFIX } from '#appliance/business/channels/programmes/model/survey.ts';
+import type { Plan, PlanView } from '#appliance/business/channels/programmes/schemas.ts';
 import { kindOf } from '#cluster/rules/questionnaires/model/questionnaire.ts';
 import type { Question } from '#cluster/schema/questionnaire.ts';
 import { SURVEY_CHANNELS } from '#cluster/schema/survey-types.ts';
-import type { Survey, SurveySettings } from '#cluster/schema/surveys.ts';
-import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { CheckboxField, IntegerField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame, withoutBlanks } from '#web-admin/ui/form-frame.tsx';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
@@ -41,7 +39,7 @@ function WhoFields({ hasDiagnoses }: { readonly hasDiagnoses: boolean }): ReactN
         name="trigger"
         label={t('followUp.trigger')}
         extra={isList && t('programme.listHelp')}
-        options={codeOptions(t, 'followUpTrigger', PLAN_TRIGGERS)}
+        options={codeOptions(t, 'followUpTrigger', PATIENT_TRIGGERS)}
       />
       {!isList && (
         <SelectField
@@ -66,6 +64,35 @@ function WhoFields({ hasDiagnoses }: { readonly hasDiagnoses: boolean }): ReactN
       <IntegerField span={3} name="percent" label={t('surveys.percent')} placeholder="100" suffix="%" />
       {!isList && <IntegerField span={3} name="restDays" label={t('programme.restDays')} />}
     </Row>
+  );
+}
+
+function SurveyRules(): ReactNode {
+  const { t, language } = useI18n();
+  const departments = namedOptions(useSite().directory.departments, language);
+  return (
+    <>
+      <p className="hint">{t('surveys.samplingHelp')}</p>
+      <FormRows name="rules" add="surveys.addRule" fresh={{ channel: 'call', percent: 100 }}>
+        {(at) => (
+          <>
+            <SelectField
+              name={[at, 'channel']}
+              aria-label={t('programme.how')}
+              options={codeOptions(t, 'followUpChannel.after', SURVEY_CHANNELS)}
+            />
+            <SelectField
+              name={[at, 'departmentId']}
+              aria-label={t('rated.department')}
+              allowClear
+              placeholder={t('surveys.allDepartments')}
+              options={departments}
+            />
+            <IntegerField name={[at, 'percent']} aria-label={t('surveys.percent')} min={0} max={100} suffix="%" />
+          </>
+        )}
+      </FormRows>
+    </>
   );
 }
 
@@ -122,10 +149,12 @@ export function PlanForm({
 }): ReactNode {
   const { t, language } = useI18n();
   const { account, directory } = useSite();
-  const [{ id, draft }] = useState({ id: newId(), ...plan });
+  const [{ id, draft }] = useState({ id: (isSurvey(plan.draft) ? SURVEY_PREFIX : '') + newId(), ...plan });
   // A programme that cannot start has been saved all the same, and the next attempt edits that draft.
   const revision = useRef(plan.revision ?? 0);
   const purpose = isClinical(draft) ? 'clinical' : 'satisfaction';
+  const kind = isSurvey(draft) ? 'survey' : purpose;
+  const hasPatients = kind !== 'survey';
   const [needsApproval, setNeedsApproval] = useState(() => needsClinician(draft));
   const departments = directory.departments.filter((one) => manages(account, one.id));
   const save = async ({
@@ -138,7 +167,10 @@ export function PlanForm({
     // The control gives the days that were typed as text.
     const sorted = [...new Set(days.map(Number))].toSorted((a, b) => a - b);
     const fields = {
+      ...(!hasPatients && { trigger: draft.trigger, channels: [], rules: [] }),
       ...values,
+      // An unchanged built-in name keeps both languages.
+      name: values.name === titleIn(draft.name, language) ? draft.name : values.name,
       purpose,
       hisDepartments,
       diagnoses,
@@ -147,7 +179,7 @@ export function PlanForm({
     } as Plan;
     await callApi('POST /api/programmes/:id', {
       params: { id },
-      body: { ...withoutBlanks(fields), revision: revision.current },
+      body: { ...withoutBlanks(fields), ...(!hasPatients && { department: '' }), revision: revision.current },
     });
     revision.current += 1;
     if (!needsClinician(fields))
@@ -158,7 +190,7 @@ export function PlanForm({
   };
   return (
     <FormFrame<Plan>
-      title={t(`programmeKind.${purpose}`)}
+      title={t(`programmeKind.${kind}`)}
       width={FORM_WIDTH}
       initial={{
         ...draft,
@@ -171,7 +203,7 @@ export function PlanForm({
       send={save}
       close={close}
     >
-      {plan.revision === undefined &&
+      {plan.revision === undefined && hasPatients &&
         (purpose === 'clinical' ? (
           <Notice
             type="warning"
@@ -181,33 +213,35 @@ export function PlanForm({
         ) : (
           <Notice type="info" title={t('programmeHelp.satisfaction')} />
         ))}
-      <FormWarnings id={id} draft={draft} />
+      {hasPatients && <FormWarnings id={id} draft={draft} />}
       <Row gutter={16}>
         <TextField span={8} name="name" label={t('campaignField.name')} notBlank />
-        <SelectField
+        {hasPatients && <SelectField
           span={8}
           name="department"
           label={t('followUp.department')}
           extra={t('followUp.departmentHelp')}
           required
           options={namedOptions(departments, language)}
-        />
+        />}
         {purpose === 'satisfaction' && (
           <SelectField
             span={8}
             name="lowScoreDepartment"
             label={t('programme.lowScores')}
             extra={t('programme.lowScoresHelp')}
-            required
+            required={hasPatients}
+            allowClear={!hasPatients}
+            placeholder={hasPatients ? undefined : t('surveys.complaintsOffice')}
             options={namedOptions(directory.departments, language)}
           />
         )}
       </Row>
       <Section name="who" />
-      <WhoFields hasDiagnoses={purpose === 'clinical'} />
+      {hasPatients ? <WhoFields hasDiagnoses={purpose === 'clinical'} /> : <SurveyRules />}
       <Section name="when" />
       <Row gutter={16}>
-        <SelectField
+        {hasPatients ? <><SelectField
           span={12}
           name="days"
           label={t('followUp.days')}
@@ -219,14 +253,15 @@ export function PlanForm({
           name="everyDays"
           label={t('programme.everyDays')}
           placeholder={t('programme.once')}
-        />
+        /></> : <IntegerField span={12} name="restDays" label={t('surveys.repeatAfterDays')} />}
         <IntegerField span={6} name="validDays" label={t('followUp.validDays')} required />
       </Row>
       <Section name="what" />
-      {purpose === 'satisfaction' && <OwnWording onChange={setNeedsApproval} />}
-      <Questions purpose={purpose} />
+      {kind === 'satisfaction' && <OwnWording onChange={setNeedsApproval} />}
+      {kind === 'survey' && <p className="hint">{t('surveys.editorHelp')}</p>}
+      <Questions purpose={kind} />
       {plan.approved && <Corrections inForce={plan.approved.questions} />}
-      <IntegerField name="worryingScore" label={t('followUp.worryingScore')} />
+      {hasPatients && <><IntegerField name="worryingScore" label={t('followUp.worryingScore')} />
       <Section name="how" />
       <Row gutter={16} align="bottom">
         <SelectField
@@ -237,99 +272,7 @@ export function PlanForm({
           options={codeOptions(t, 'followUpChannel', FOLLOW_UP_CHANNELS)}
         />
         <CheckboxField span={12} name="reportsUnreached" label={t('programme.reportsUnreached')} />
-      </Row>
-    </FormFrame>
-  );
-}
-
-type SurveyValues = Omit<Survey, 'id'> & {
-  readonly rules: readonly Omit<SurveySettings['rules'][number], 'questionnaireId'>[];
-};
-
-export function SurveyForm(props: {
-  readonly view: SurveySettingsView;
-  /** Undefined creates a survey. */
-  readonly survey: Survey | undefined;
-  readonly close: () => void;
-}): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
-  const { isBusy, send } = useAction({ reload: props.close });
-  const [{ settings, version }] = useState(props.view);
-  const [{ id, name, questions }] = useState(
-    props.survey ?? { id: newId(), name: '', questions: settings.questionnaires[0]?.questions ?? [] },
-  );
-  const save = (values?: SurveyValues): Promise<unknown> => {
-    // An unchanged built-in name keeps both languages.
-    const named = values === undefined || values.name === titleIn(name, language) ? name : values.name;
-    const own = values
-      ? [{ id, name: named, questions: values.questions.map(withOwnFields) as Survey['questions'] }]
-      : [];
-    const kept = settings.questionnaires.flatMap((one) => (one.id === id ? own : one));
-    const rules = [
-      ...(values?.rules ?? []).map((rule) => ({ ...rule, questionnaireId: id })),
-      ...settings.rules.filter(({ questionnaireId }) => questionnaireId !== id),
-    ];
-    const questionnaires = props.survey === undefined ? [...kept, ...own] : kept;
-    return callApi('POST /api/surveys/settings', {
-      body: withoutBlanks({ ...settings, questionnaires, rules, version }),
-    });
-  };
-  return (
-    <FormFrame<SurveyValues>
-      title={t('programmeKind.survey')}
-      width={FORM_WIDTH}
-      initial={{
-        name: titleIn(name, language),
-        questions: withKinds(questions) as Survey['questions'],
-        rules: settings.rules.filter((rule) => rule.questionnaireId === id),
-      }}
-      extra={
-        props.survey !== undefined &&
-        settings.questionnaires.length > 1 && (
-          <ConfirmButton
-            danger
-            loading={isBusy}
-            label={t('common.delete')}
-            question={t('surveys.deleteSure')}
-            onConfirm={() => send(() => save())}
-          />
-        )
-      }
-      send={save}
-      close={props.close}
-    >
-      <TextField name="name" label={t('campaignField.name')} notBlank maxLength={64} />
-      <Section name="who" />
-      <p className="hint">{t('surveys.samplingHelp')}</p>
-      <FormRows name="rules" add="surveys.addRule" fresh={{ channel: 'call', percent: 100 }}>
-        {(at) => (
-          <>
-            <SelectField
-              name={[at, 'channel']}
-              aria-label={t('programme.how')}
-              options={codeOptions(t, 'followUpChannel.after', SURVEY_CHANNELS)}
-            />
-            <SelectField
-              name={[at, 'departmentId']}
-              aria-label={t('rated.department')}
-              allowClear
-              placeholder={t('surveys.allDepartments')}
-              options={namedOptions(directory.departments, language)}
-            />
-            <IntegerField
-              name={[at, 'percent']}
-              aria-label={t('surveys.percent')}
-              min={0}
-              max={100}
-              suffix="%"
-            />
-          </>
-        )}
-      </FormRows>
-      <Section name="what" />
-      <p className="hint">{t('surveys.editorHelp')}</p>
-      <Questions purpose="survey" />
+      </Row></>}
     </FormFrame>
   );
 }

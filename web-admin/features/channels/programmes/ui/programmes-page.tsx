@@ -2,16 +2,11 @@
 import { Flex, Select, Switch, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
-import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { OBSTACLE_HINTS } from '#appliance/business/channels/campaigns/model/obstacles.ts';
 import { isClinical, needsClinician } from '#appliance/business/channels/programmes/model/plan.ts';
-import {
-  PLAN_MANAGERS,
-  RESULT_READERS,
-  SURVEY_VIEWERS,
-} from '#appliance/business/channels/programmes/model/roles.ts';
-import type { PlanView, SurveySettingsView } from '#appliance/business/channels/programmes/schemas.ts';
-import { SURVEY_PREFIX } from '#appliance/business/channels/programmes/model/figures.ts';
+import { manages, PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.ts';
+import { isSurvey } from '#appliance/business/channels/programmes/model/survey.ts';
+import type { Plan, PlanView } from '#appliance/business/channels/programmes/schemas.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -22,18 +17,18 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { SidePanelButton } from '#web-admin/ui/side-panel.tsx';
-import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { CAMPAIGN_VIEWERS } from '../../campaigns/model/roles.ts';
 import { CampaignDetail } from '../../campaigns/ui/campaign-detail.tsx';
 import { countOf, ProgressBar, REFRESH_MS, StateTag } from '../../campaigns/ui/progress.tsx';
 import { CancellationDetail, countOutcome } from '../../clinic-cancellations/ui/cancellation-detail.tsx';
 import { StoppedSessions } from '../../clinic-cancellations/ui/stopped-sessions.tsx';
-import { titleIn } from '../model/results.ts';
+import { PROGRAMME_READERS, titleIn } from '../model/results.ts';
 import { EnrolButton, ImportPatients } from './enrol.tsx';
 import { Patients } from './patients.tsx';
 import { channelsText, PlanReview, useWhoText } from './plan-review.tsx';
-import { PlanForm, SurveyForm } from './programme-form.tsx';
+import { PlanForm } from './programme-form.tsx';
 import { NewProgramme } from './templates.tsx';
 import './programmes.css';
 
@@ -44,7 +39,20 @@ type Row = Readonly<Record<'name' | 'who' | 'how' | 'state' | 'progress' | 'acti
   readonly kind: (typeof KINDS)[number];
 };
 
-function PlanState({ plan, reload }: { readonly plan: PlanView; readonly reload: () => void }): ReactNode {
+/** Names the channels of a survey that the site has switched off. */
+function SurveyWaits({ rules = [] }: Pick<Plan, 'rules'>): ReactNode {
+  const t = useTexts();
+  const isOn = {
+    chat: useApi('GET /api/chat/settings').data?.settings.isEnabled,
+    sms: useApi('GET /api/sms/settings').data?.settings.isEnabled,
+  };
+  return (['chat', 'sms'] as const)
+    .filter((one) => isOn[one] === false && rules.some(({ channel }) => channel === one))
+    .map((one) => <Tag key={one}>{t(`surveyWaits.${one}`)}</Tag>);
+}
+
+function PlanState(props: { readonly plan: PlanView; readonly mayEdit: boolean; readonly reload: () => void }): ReactNode {
+  const { plan, mayEdit, reload } = props;
   const { t, language } = useI18n();
   const { isBusy, send } = useAction({ reload });
   const { id, draft, needsApproval, approved, lacksClinics, obstacle } = plan;
@@ -54,10 +62,11 @@ function PlanState({ plan, reload }: { readonly plan: PlanView; readonly reload:
     <Flex wrap gap={4} align="center">
       {approved && (
         <label className="programme-switch">
-          <Switch size="small" checked={plan.isEnrolling} disabled={isBusy} onChange={setEnrolling} />{' '}
-          {t('followUp.enrolling')}
+          <Switch size="small" checked={plan.isEnrolling} disabled={isBusy || !mayEdit} onChange={setEnrolling} />{' '}
+          {t(isSurvey(draft) ? 'surveys.asking' : 'followUp.enrolling')}
         </label>
       )}
+      {isSurvey(draft) && <SurveyWaits rules={draft.rules} />}
       {approved && !plan.isEnrolling && plan.patients > 0 && (
         <ConfirmButton
           danger
@@ -85,24 +94,27 @@ function PlanState({ plan, reload }: { readonly plan: PlanView; readonly reload:
 
 function usePlanRows(plans: readonly PlanView[], reload: () => void): readonly Row[] {
   const { t, language } = useI18n();
+  const { account } = useSite();
   const whoText = useWhoText();
   const button = { size: 'small', onClosed: reload } as const;
   return plans.map((plan) => {
     const { id, draft, approved, isEnrolling, patients } = plan;
     const name = titleIn(draft.name, language);
+    const purpose = isClinical(draft) ? 'clinical' : 'satisfaction';
+    const mayEdit = !isSurvey(draft) || manages(account, draft.department);
     return {
       key: id,
-      kind: isClinical(draft) ? 'clinical' : 'satisfaction',
+      kind: isSurvey(draft) ? 'survey' : purpose,
       name: approved === null ? name : <a href={`#/results/${id}`}>{name}</a>,
       who: whoText(draft),
       how: channelsText(t, draft),
-      state: <PlanState plan={plan} reload={reload} />,
-      progress: approved && t('programme.following', { count: patients }),
-      actions: (
+      state: <PlanState plan={plan} mayEdit={mayEdit} reload={reload} />,
+      progress: approved && !isSurvey(draft) && t('programme.following', { count: patients }),
+      actions: mayEdit && (
         <>
-          <DialogButton {...button} label={t('followUp.review')}>
+          {!isSurvey(draft) && <DialogButton {...button} label={t('followUp.review')}>
             {(close) => <PlanReview plan={plan} close={close} />}
-          </DialogButton>
+          </DialogButton>}
           <DialogButton {...button} label={t('common.edit')}>
             {(close) => <PlanForm plan={plan} close={close} />}
           </DialogButton>
@@ -110,46 +122,6 @@ function usePlanRows(plans: readonly PlanView[], reload: () => void): readonly R
             <ImportPatients id={id} percent={draft.percent} reload={reload} />
           )}
         </>
-      ),
-    };
-  });
-}
-
-function useSurveyRows(view: SurveySettingsView | undefined, reload: () => void): readonly Row[] {
-  const { t, language } = useI18n();
-  const [mayEdit, mayRead] = [useHasRole(...OPERATOR_ROLES), useHasRole(...RESULT_READERS)];
-  const enabled = view !== undefined;
-  const isOn = {
-    call: true,
-    chat: useApi('GET /api/chat/settings', { enabled }).data?.settings.isEnabled,
-    sms: useApi('GET /api/sms/settings', { enabled }).data?.settings.isEnabled,
-  };
-  return (view?.settings.questionnaires ?? []).map((survey) => {
-    const rules =
-      view?.settings.rules.filter((one) => one.questionnaireId === survey.id && one.percent > 0) ?? [];
-    const channels = [...new Set(rules.map(({ channel }) => channel))];
-    const key = `${SURVEY_PREFIX}${survey.id}`;
-    const name = titleIn(survey.name, language);
-    return {
-      key,
-      kind: 'survey',
-      name: mayRead ? <a href={`#/results/${key}`}>{name}</a> : name,
-      who: t('programme.afterContact'),
-      how: channels.map((channel) => t(`followUpChannel.after.${channel}`)).join(', '),
-      state: (
-        <Flex wrap gap={4}>
-          {channels.length === 0 && <Tag>{t('campaignState.paused')}</Tag>}
-          {channels.some((one) => isOn[one]) && <Tag color="blue">{t('campaignState.running')}</Tag>}
-          {channels.map(
-            (one) => one !== 'call' && isOn[one] === false && <Tag key={one}>{t(`surveyWaits.${one}`)}</Tag>,
-          )}
-        </Flex>
-      ),
-      progress: null,
-      actions: mayEdit && view && (
-        <DialogButton size="small" label={t('common.edit')} onClosed={reload}>
-          {(close) => <SurveyForm view={view} survey={survey} close={close} />}
-        </DialogButton>
       ),
     };
   });
@@ -184,16 +156,14 @@ function ProgrammeList(): ReactNode {
   const t = useTexts();
   const [kind, setKind] = useState<Row['kind']>();
   const [seesPlans, seesCampaigns] = [useHasRole(...PLAN_MANAGERS), useHasRole(...CAMPAIGN_VIEWERS)];
-  const plans = useApi('GET /api/programmes', { enabled: seesPlans });
-  const surveys = useApi('GET /api/surveys/settings', { enabled: useHasRole(...SURVEY_VIEWERS) });
+  const plans = useApi('GET /api/programmes', { enabled: useHasRole(...PROGRAMME_READERS) });
   const campaigns = useApi('GET /api/campaigns', { enabled: seesCampaigns, refetchInterval: REFRESH_MS });
-  const queries = [plans, surveys, campaigns].filter(({ isEnabled }) => isEnabled);
+  const queries = [plans, campaigns].filter(({ isEnabled }) => isEnabled);
   const reload = (): void => {
     for (const query of queries) void query.refetch();
   };
   const rows = [
     ...usePlanRows(plans.data ?? [], reload),
-    ...useSurveyRows(surveys.data, reload),
     ...(campaigns.data ?? [])
       .filter(({ settings }) => settings.stopped === undefined)
       .map((one) => campaignRow(t, one)),
@@ -215,10 +185,10 @@ function ProgrammeList(): ReactNode {
           )}
           {seesPlans && (
             <SidePanelButton path="programmes/patients" title={t('followUp.patients')}>
-              <Patients plans={plans.data ?? []} />
+              <Patients plans={(plans.data ?? []).filter(({ draft }) => !isSurvey(draft))} />
             </SidePanelButton>
           )}
-          <NewProgramme surveys={surveys.data} reload={reload} />
+          <NewProgramme reload={reload} />
         </Flex>
       </PageHead>
       {seesCampaigns && <StoppedSessions />}

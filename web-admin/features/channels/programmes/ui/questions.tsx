@@ -62,15 +62,19 @@ function EffectFields({ at, purpose, row }: QuestionProps & { readonly row: numb
   const later = useQuestions()
     .map(({ id }, index) => ({ value: id, label: t('followUp.question', { number: index + 1 }) }))
     .slice(at + 1);
-  const levels = ANSWER_LEVELS.filter((level) => purpose === 'clinical' || level !== 'emergency');
+  const levels = ANSWER_LEVELS.filter((one) => purpose === 'clinical' || one !== 'emergency');
+  const level = (
+    <SelectField
+      name={[row, 'level']}
+      aria-label={t('followUp.level')}
+      options={codeOptions(t, 'followUpLevel', levels)}
+    />
+  );
+  if (purpose === 'survey') return level;
   return (
     <Flex gap={8} className="programme-rules">
       <IntegerField name={[row, 'score']} prefix={t('followUp.score')} aria-label={t('followUp.score')} />
-      <SelectField
-        name={[row, 'level']}
-        aria-label={t('followUp.level')}
-        options={codeOptions(t, 'followUpLevel', levels)}
-      />
+      {level}
       <SelectField
         name={[row, 'next']}
         allowClear
@@ -111,7 +115,7 @@ function AnswerFields({ at, purpose }: QuestionProps): ReactNode {
   const kind = useQuestions()[at]?.kind;
   if (kind === 'comment')
     return purpose === 'clinical' && <span className="hint">{t('followUp.freeText')}</span>;
-  if (purpose === 'survey') return <PromptField at={at} />;
+  const prompt = purpose === 'survey' && <PromptField at={at} />;
   if (kind === 'choice')
     return (
       <FormRows name={[at, 'options']} add="followUp.addOption" fresh={NO_EFFECT}>
@@ -129,9 +133,10 @@ function AnswerFields({ at, purpose }: QuestionProps): ReactNode {
         )}
       </FormRows>
     );
-  if (kind !== 'rating' && kind !== 'number') return null;
+  if (kind !== 'rating' && kind !== 'number') return prompt;
   return (
     <>
+      {prompt}
       {kind === 'number' && (
         <Flex gap={8} className="programme-rules">
           <AmountField name={[at, 'min']} required prefix={t('programme.min')} />

@@ -3,10 +3,8 @@ import { Button, Card, Flex, Segmented, Select, Statistic } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import { isClinical } from '#appliance/business/channels/programmes/model/plan.ts';
-import { PLAN_MANAGERS, RESULT_READERS } from '#appliance/business/channels/programmes/model/roles.ts';
 import {
   ANSWERS_MIN,
-  SURVEY_PREFIX,
   type Rated,
 } from '#appliance/business/channels/programmes/model/figures.ts';
 import type {
@@ -32,7 +30,7 @@ import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, QueryTable } from '#web-admin/ui/table.tsx';
 import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { labelOf, nameOf, reachKeyOf, titleIn } from '../model/results.ts';
@@ -280,19 +278,12 @@ export default function ResultsPage(): ReactNode {
   const [location, navigate] = useLocation();
   const [[from, to], setDays] = useState(() => lastDays(DEFAULT_DAYS, nodeNowMs(), settings.zone));
   const { isBusy, send } = useAction();
-  const plans = useApi('GET /api/programmes', { enabled: useHasRole(...PLAN_MANAGERS) });
-  const surveys = useApi('GET /api/surveys/settings', { enabled: useHasRole(...RESULT_READERS) });
+  const plans = useApi('GET /api/programmes');
   const started = (plans.data ?? [])
     .filter(({ approved }) => approved !== null)
     .toSorted((a, b) => Number(isClinical(a.draft)) - Number(isClinical(b.draft)));
-  const options = [
-    ...started.map(({ id, draft }) => ({ value: id, label: titleIn(draft.name, language) })),
-    ...(surveys.data?.settings.questionnaires ?? []).map(({ id, name }) => ({
-      value: `${SURVEY_PREFIX}${id}`,
-      label: titleIn(name, language),
-    })),
-  ];
-  const isLoading = plans.isLoading || surveys.isLoading;
+  const options = started.map(({ id, draft }) => ({ value: id, label: titleIn(draft.name, language) }));
+  const { isLoading } = plans;
   const id = location.split('/')[2] ?? (isLoading ? undefined : options[0]?.value);
   const hasRemarks = !started.some((plan) => plan.id === id && isClinical(plan.draft));
   const days = { from, to };

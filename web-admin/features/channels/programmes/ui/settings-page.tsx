@@ -24,10 +24,9 @@ import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { PublicAddressField } from '../../public-address/ui/address-field.tsx';
 import { SurveyFields } from './survey-fields.tsx';
 
-type Values = FollowUpSettings & Pick<SurveySettings, (typeof SURVEY_FIELDS)[number]>;
+type Values = FollowUpSettings & SurveySettings;
 
 const PLAN_FIELDS = ['publicUrl', 'templateId', 'fromHour', 'toHour'] as const;
-const SURVEY_FIELDS = ['lowScoreMax', 'ticketDepartmentId', 'repeatAfterDays', 'links'] as const;
 
 function PlanFields(): ReactNode {
   const t = useTexts();
@@ -63,14 +62,14 @@ function SettingsForm(props: {
   const [form] = Form.useForm<Values>();
   // The two parts are saved one after the other, so one may be stored while the other waits for an approval.
   const [versions] = useState({ plans: plans?.version ?? 0, surveys: surveys?.version ?? 0 });
-  const save = async ({ publicUrl = '', templateId = '', fromHour, toHour, ...ofSurveys }: Values) => {
+  const save = async ({ publicUrl = '', templateId = '', fromHour, toHour, links }: Values) => {
     if (plans && form.isFieldsTouched([...PLAN_FIELDS])) {
       const body = withoutBlanks({ publicUrl, templateId, fromHour, toHour, version: versions.plans });
       versions.plans = (await callApi('POST /api/programme-settings', { body })).version;
     }
-    if (surveys && form.isFieldsTouched([...SURVEY_FIELDS])) {
-      const body = withoutBlanks({ ...surveys.settings, ...ofSurveys, version: versions.surveys });
-      versions.surveys = (await callApi('POST /api/surveys/settings', { body })).version;
+    if (surveys && form.isFieldsTouched(['links'])) {
+      const body = withoutBlanks({ links, version: versions.surveys });
+      versions.surveys = (await callApi('POST /api/programme-links', { body })).version;
       form.setFieldValue(['links', 'key'], undefined);
     }
     return { version: 0 };
@@ -106,7 +105,7 @@ export default function SettingsPage(): ReactNode {
   // A user who can save sees only what they may change.
   const seesPlans = useHasRole(...(mayEdit ? FOLLOW_UP_SETTERS : PLAN_MANAGERS));
   const plans = useApi('GET /api/programme-settings', { enabled: seesPlans });
-  const surveys = useApi('GET /api/surveys/settings', { enabled: useHasRole(...SURVEY_VIEWERS) });
+  const surveys = useApi('GET /api/programme-links', { enabled: useHasRole(...SURVEY_VIEWERS) });
   const queries = [plans, surveys].filter(({ isEnabled }) => isEnabled);
   const reload = () => Promise.all(queries.map((query) => query.refetch()));
   return (

@@ -1,4 +1,4 @@
-/** The settings that the surveys after a call or chat share: their tickets, and where and when their links are sent. */
+/** Where and when the links of the surveys after a call are sent. */
 import { App, Button, Form, Row } from 'antd';
 import type { ReactNode } from 'react';
 import type { SurveySettingsView } from '#appliance/business/channels/programmes/schemas.ts';
@@ -13,20 +13,19 @@ import {
   TextAreaField,
   TextField,
 } from '#web-admin/ui/fields.tsx';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Fold } from '#web-admin/ui/layout.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
-import { namedOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { PublicAddressField } from '../../public-address/ui/address-field.tsx';
 import { OutboundData } from './outbound-data.tsx';
 
 const REFRESH_MS = 10_000;
 
 function Status(): ReactNode {
   const { t, dateTime } = useTranslator();
-  const { data } = useApi('GET /api/surveys/status', { refetchInterval: REFRESH_MS });
+  const { data } = useApi('GET /api/programme-links/status', { refetchInterval: REFRESH_MS });
   if (data === undefined) return null;
   const { waiting, contactedWallMs, problem } = data;
   const contact = contactedWallMs === null ? '' : t('surveys.contacted', { time: dateTime(contactedWallMs) });
@@ -60,28 +59,6 @@ function OutsideFields({ hasKey }: { readonly hasKey: boolean }): ReactNode {
   );
 }
 
-function TicketFields(): ReactNode {
-  const { t, language } = useI18n();
-  const lowScores = [0, 1, 2, 3, 4].map((value) => ({
-    value,
-    label: value === 0 ? t('surveys.noTickets') : t('surveys.scoreAtMost', { score: value }),
-  }));
-  return (
-    <Row gutter={16}>
-      <SelectField span={6} name="lowScoreMax" label={t('surveys.lowScoreMax')} options={lowScores} />
-      <SelectField
-        span={6}
-        name="ticketDepartmentId"
-        label={t('surveys.ticketDepartment')}
-        allowClear
-        placeholder={t('surveys.ratedDepartment')}
-        options={namedOptions(useSite().directory.departments, language)}
-      />
-      <IntegerField span={12} name="repeatAfterDays" label={t('surveys.repeatAfterDays')} min={0} max={180} />
-    </Row>
-  );
-}
-
 export function SurveyFields({ view }: { readonly view: SurveySettingsView }): ReactNode {
   const t = useTexts();
   const { modal } = App.useApp();
@@ -95,7 +72,7 @@ export function SurveyFields({ view }: { readonly view: SurveySettingsView }): R
   const testing = useSubmission();
   const test = (): void =>
     testing.send(
-      () => callApi('POST /api/surveys/test'),
+      () => callApi('POST /api/programme-links/test'),
       ({ problem }) =>
         void (problem === null
           ? modal.success({ title: t('surveys.testPassed') })
@@ -107,7 +84,6 @@ export function SurveyFields({ view }: { readonly view: SurveySettingsView }): R
   ];
   return (
     <>
-      <TicketFields />
       {sms.data?.settings.isEnabled === false ? (
         <Notice type="warning" title={t('error.SMS_DISABLED')} />
       ) : (
@@ -122,7 +98,7 @@ export function SurveyFields({ view }: { readonly view: SurveySettingsView }): R
         options={places}
         onChange={() => form.setFieldValue(['links', 'url'], isOutside === saved.isOutside ? '' : saved.url)}
       />
-      {isOutside && <OutsideFields hasKey={view.hasKey} />}
+      {isOutside ? <OutsideFields hasKey={view.hasKey} /> : <PublicAddressField isOptional name={['links', 'url']} />}
       {saved.isOutside && (
         <Button className="gap-below" loading={testing.isBusy} onClick={test}>
           {t('surveys.test')}
@@ -138,7 +114,7 @@ export function SurveyFields({ view }: { readonly view: SurveySettingsView }): R
           placeholder={t('surveys.builtInText')}
           options={templates}
         />
-        {(['validDays', 'fromHour', 'toHour'] as const).map((field) => (
+        {(['fromHour', 'toHour'] as const).map((field) => (
           <IntegerField key={field} span={5} name={['links', field]} label={t(`surveys.${field}`)} />
         ))}
       </Row>

@@ -2,11 +2,10 @@
 import { Button, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
-import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { EXAMPLE_PLANS } from '#appliance/business/channels/programmes/model/examples.ts';
+import { STANDARD_SURVEY } from '#appliance/business/channels/programmes/model/inherited-surveys.ts';
 import { isClinical } from '#appliance/business/channels/programmes/model/plan.ts';
 import { PLAN_MANAGERS } from '#appliance/business/channels/programmes/model/roles.ts';
-import type { SurveySettingsView } from '#appliance/business/channels/programmes/schemas.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
 import { Dialog } from '#web-admin/ui/layout.tsx';
 import { ActionButton, usePageAction } from '#web-admin/ui/page-action.tsx';
@@ -16,19 +15,15 @@ import { CampaignForm, newSettings } from '../../campaigns/ui/campaign-form.tsx'
 import { CancellationForm } from '../../clinic-cancellations/ui/cancellation-form.tsx';
 import { titleIn } from '../model/results.ts';
 import { useWhoText } from './plan-review.tsx';
-import { PlanForm, SurveyForm } from './programme-form.tsx';
+import { PlanForm } from './programme-form.tsx';
 
-export function NewProgramme(props: {
-  readonly surveys: SurveySettingsView | undefined;
-  readonly reload: () => void;
-}): ReactNode {
-  const { surveys, reload } = props;
+export function NewProgramme({ reload }: { readonly reload: () => void }): ReactNode {
   const { t, language } = useI18n();
   const whoText = useWhoText();
   const [, navigate] = useLocation();
   const [chosen, choose] = useState<string>();
   const [mayPlan, mayRemind] = [useHasRole(...PLAN_MANAGERS), useHasRole(...REMINDER_MANAGERS)];
-  const [mayBroadcast, maySurvey] = [useHasRole(...BROADCAST_MANAGERS), useHasRole(...OPERATOR_ROLES)];
+  const [mayBroadcast, maySurvey] = [useHasRole(...BROADCAST_MANAGERS), useHasRole('dutyManager')];
   usePageAction('campaign.newReminder', () => choose('reminder'), mayRemind);
   usePageAction('campaign.newBroadcast', () => choose('broadcast'), mayBroadcast);
   const close = (): void => {
@@ -61,7 +56,7 @@ export function NewProgramme(props: {
       : [];
   const templates = [
     ...plans,
-    ...other('survey', maySurvey, surveys && <SurveyForm view={surveys} survey={undefined} close={close} />),
+    ...other('survey', maySurvey, <PlanForm plan={{ draft: { ...STANDARD_SURVEY, name: '', rules: [] } }} close={close} />),
     ...other(
       'reminder',
       mayRemind,

@@ -1,4 +1,4 @@
-import { findConfidant, isRated } from '#appliance/business/channels/programmes/model/anonymity.js';
+import { findConfidant, isRated, routeLowScore } from '#appliance/business/channels/programmes/model/anonymity.js';
 import { cases } from '#test/support/cases.js';
 
 const MAP = {
@@ -37,5 +37,29 @@ cases<readonly [responsible: string, chosen: string, allClinics: string[]]>(
     ],
     ['is one that serves all clinics if both are rated', ['cardiology', 'nursing', ['centre']], 'centre'],
     ['is missing if every candidate is rated', ['cardiology', 'nursing', ['cardiology']], undefined],
+  ],
+);
+
+cases<{ readonly departmentId?: string; readonly percent: number }>(
+  'whether a survey after a call rates the pharmacy',
+  (rule) => isRated(MAP, { purpose, department: '', rules: [{ channel: 'call', ...rule }] }, 'pharmacy'),
+  [
+    ['under a rule for all departments', { percent: 1 }, true],
+    ['under its own rule', { departmentId: 'pharmacy', percent: 100 }, true],
+    ["under another department's rule", { departmentId: 'centre', percent: 100 }, false],
+    ['under a rule that samples no call', { percent: 0 }, false],
+  ],
+);
+
+cases<Parameters<typeof routeLowScore>>(
+  'the low score of a call',
+  (given) => Object.values(routeLowScore(...given)).join(),
+  [
+    ['goes to the chosen department', ['pharmacy', 'centre', 'office'], 'complaint,centre'],
+    ['goes to the complaints office by default', ['pharmacy', undefined, 'office'], 'complaint,office'],
+    ['goes to the office if it rates the chosen department', ['centre', 'centre', 'office'], 'complaint,office'],
+    ['has no department on a site without an office', ['pharmacy', undefined, ''], 'complaint,'],
+    ['is no complaint if it rates the office', ['office', 'centre', 'office'], 'request,centre'],
+    ['has no department if it rates the only candidate', ['office', undefined, 'office'], 'request,'],
   ],
 );
