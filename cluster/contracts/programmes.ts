@@ -69,6 +69,7 @@ export const LIST_SKIPS = [
   'enrolled',
   'notSampled',
   'optedOut',
+  'inHospital',
   'reportedDead',
   'wrongNumber',
   'superseded',

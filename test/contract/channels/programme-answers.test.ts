@@ -141,6 +141,46 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
     );
   });
 
+  it('are asked on the days of a new version, and go to its department, also for a patient who was enrolled before', async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    const plan = { channels: ['link'], questions: [systolic(180)], worryingScore: undefined } as unknown as Plan;
+    await scene.approve({ ...plan, days: [2, 14] });
+    await scene.sendAdt('A03', WANG);
+    const untilContacts = (wanted: string) =>
+      scene.until(wanted, async () => {
+        const rows = await query("SELECT day || ' ' || state AS text FROM follow_up_contacts ORDER BY day");
+        return rows.map(({ text }) => text).join() === wanted || undefined;
+      });
+    await untilContacts('2 scheduled,14 scheduled');
+    scene.movePanel(0);
+    await scene.approve({ ...plan, days: [1, 30] });
+    await untilContacts('1 scheduled,2 cancelled,14 cancelled,30 scheduled');
+
+    const manager = await scene.user('dutyManager');
+    await manager('clinic-map', { version: 1, allClinics: ['reception', 'pharmacy'], clinics: [] });
+    const [{ draft, revision }] = await json<[PlanView]>(manager('programmes'));
+    await manager('programmes/heart', { ...draft, department: 'pharmacy', days: [1, 14], revision });
+    const clinician = await scene.user('clinician', 'reception', 'pharmacy');
+    assert.is((await clinician('programmes/heart/approve', { revision: revision + 1 })).status, 200);
+    await untilContacts('1 scheduled,2 cancelled,14 scheduled,30 cancelled');
+    scene.nodes.skip(DAY_MS);
+    await respond(scene, WANG, '200');
+    assert.is((await readTickets())[0]!.head, 'followUp urgent pharmacy named');
+    const nurse = await scene.user('agent', 'pharmacy');
+    assert.is((await json<EnrolmentSummary[]>(nurse('enrolments/search', {}))).length, 1);
+  });
+
+  it('are not asked of a listed patient who is in hospital, and the nurse is told so', async (t) => {
+    const scene = await FollowUpScene.open(t, store);
+    await scene.approve(asking(TAKES));
+    await scene.sendAdt('A01', WANG);
+    const nurse = await scene.user('agent');
+    const add = async () => (await nurse('programmes/heart/patients', { patientId: WANG.id, name: WANG.name })).body;
+    assert.match(await add(), 'Is in hospital');
+    await scene.sendAdt('A03', WANG);
+    assert.is(await add(), '{"isNew":true}');
+  });
+
   it('stay under the question as it was asked, unless the approver has seen the edit as a spelling correction', async (t) => {
     const scene = await FollowUpScene.open(t, store);
     await scene.approve(asking({ ...TAKES, texts: { zh: '您每天按医嘱服要吗？' } }));

@@ -98,9 +98,9 @@ export class FollowUpScene {
   }
 
   /** Logs in a new user. A request with a payload is a POST. An empty department stands for none. */
-  async user(role: string, department = 'reception'): Promise<User> {
+  async user(role: string, department = 'reception', ...others: string[]): Promise<User> {
     const { server, headers, logIn } = this.#panel;
-    const own = headers(await logIn([role], department === '' ? [] : [department]));
+    const own = headers(await logIn([role], department === '' ? [] : [department, ...others]));
     return async (path, payload) => {
       const request = payload === undefined ? {} : ({ method: 'POST', payload } as const);
       const { statusCode, body } = await server.inject({ url: `/api/${path}`, headers: own, ...request });

@@ -76,8 +76,8 @@ export interface Contact {
   readonly versionId: string;
   /** `versionId` once the questionnaire has been started, and null before. */
   readonly askedVersionId: string | null;
-  /** Whom and when it asks is as at the enrolment, and the wording is that of `version`. The rest is as now in force. */
-  readonly plan: Plan & Version;
+  /** Whom it asks is as at the enrolment, and the wording is that of `version`. The rest is as now in force. */
+  readonly plan: Plan & Version & { readonly enrollingDepartment?: string };
 }
 
 const ENCRYPTED_FIELD = 'follow_up_contacts.sealed';
@@ -114,7 +114,7 @@ const SELECT = `SELECT c.id, enrolment_id AS enrolmentId, revision, c.day, opens
     token_hash AS tokenHash, failures, session_hash AS sessionHash, session_until_wall_ms AS sessionUntilWallMs, agent,
     agent_attempts AS agentAttempts, agent_failures AS agentFailures, agent_due_wall_ms AS agentDueWallMs,
     answered_wall_ms AS answeredWallMs, ticket_id AS ticketId, write_id AS writeId, due_wall_ms AS dueWallMs,
-    patient_ref AS patientRef, created_wall_ms AS enrolledWallMs, e.day AS anchorDay, end_reason AS endReason, e.plan_id AS planId,
+    patient_ref AS patientRef, created_wall_ms AS enrolledWallMs, e.day AS anchorDay, end_reason AS endReason, e.plan_id AS planId, e.department,
     asked_version_id AS askedVersionId, v.id AS versionId, version, e.version_id AS enrolledId, ${IN_FORCE} AS inForceId /* string */, c.proof
   FROM follow_up_contacts c CROSS JOIN follow_up_enrolments e ON e.id = enrolment_id
   CROSS JOIN follow_up_versions v ON v.id = IFNULL(asked_version_id, iif(${IS_UNSTARTED}, ${IN_FORCE}, e.version_id))` as const;
@@ -200,7 +200,7 @@ export class ContactStore {
     const { store, dataKey } = this.#context;
     const contacts: Contact[] = [];
     const rows = await store.read([`${SELECT} WHERE ${condition}`, ...values]);
-    for (const { sealed, enrolledId, inForceId, proof, ...row } of rows) {
+    for (const { sealed, department, enrolledId, inForceId, proof, ...row } of rows) {
       const givesAccess = row.tokenHash !== null || row.sessionHash !== null;
       if (givesAccess && !isProven(dataKey, 'follow_up_contacts', { ...accessOf(row), proof })) continue;
       const [enrolled, asked, inForce] = [
@@ -214,7 +214,8 @@ export class ContactStore {
       // An answer without a score has been judged by the version that asked it.
       const answers = stored.map((one) => (one.score === undefined ? judgeAnswer(asked, one) : one));
       const isOver = row.state !== 'scheduled' && row.state !== 'open';
-      contacts.push({ ...row, answers, plan: composePlan(enrolled, asked, inForce, isOver) });
+      const plan = composePlan(enrolled, asked, inForce, isOver);
+      contacts.push({ ...row, answers, plan: { ...plan, department, enrollingDepartment: enrolled.department } });
     }
     return contacts;
   }

@@ -10,7 +10,7 @@ import { retryIfChanged } from '../../base/retry-if-changed.js';
 import { planRestart } from './contact-store.js';
 import { ENROLLING, openFacts, planAdd, withEncounters, withPlan } from './enrol.js';
 import { isFinal } from './model/codes.js';
-import { decideEnrolments, isSampled } from './model/decide-enrolments.js';
+import { decideEnrolments, isSampled, isStaying } from './model/decide-enrolments.js';
 import { windowsOf } from './model/schedule.js';
 import { followUpHints } from './model/hints.js';
 import { judgeListed } from './model/judge-listed.js';
@@ -64,6 +64,7 @@ export function enrolListed(parts: FollowUpParts): Handlers<FollowUpContract>['e
         name: patient.name,
         isInScope: hasAllClinics || (await patients.listClinics(followed)).some((one) => scope.includes(one)),
         isDeceased: patient.isDeceased === true,
+        isInHospital: isStaying(checked.encounters, nowWallMs),
         hasNumber: number !== '',
         isSampled: !takesSample || isSampled(plan, planId, ref),
         isEnrolled: earlier.some(

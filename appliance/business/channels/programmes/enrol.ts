@@ -9,6 +9,7 @@ import { RecipientStore } from '../campaigns/recipient-store.js';
 import { SMS_FIELD } from '../sms/sms-rows.js';
 import { retryIfChanged } from '../../base/retry-if-changed.js';
 import { planEnd, type Contact } from './contact-store.js';
+import { planMove, planReschedule, REVISED } from './follow-version.js';
 import type { FollowedPatient } from './followed-patients.js';
 import { isFinal } from './model/codes.js';
 import {
@@ -53,7 +54,7 @@ export const ENROLLING = `SELECT p.id AS planId, version_id AS versionId /* stri
 /** Violates NOT NULL if a version has begun to enrol meanwhile. Its catch-up relies on the checks that were pending. */
 const ASSERT_VERSIONS = `INSERT INTO follow_up_checks SELECT NULL, NULL, NULL FROM (${ENROLLING})
   WHERE versionId NOT IN ${LISTED}`;
-const ENROLMENTS = `SELECT e.id, e.plan_id AS planId, content, day, end_reason AS endReason,
+const ENROLMENTS = `SELECT e.id, e.plan_id AS planId, version_id AS versionId, content, day, end_reason AS endReason,
     ends_wall_ms AS endsWallMs,
     (SELECT TOTAL(step + 100 * answer_count) FROM follow_up_contacts WHERE enrolment_id = e.id) AS progress /* number */
   FROM follow_up_enrolments e CROSS JOIN follow_up_versions v ON v.id = version_id
@@ -217,22 +218,30 @@ async function handleBatch(
   const checks = parts.isServing() ? await readChecks() : [];
   if (checks.length === 0 || !(await patients.load())) return false;
   await his.outreach.catchUp();
-  const [rows, settings, changed] = await Promise.all([
+  const [rows, revised, settings, changed] = await Promise.all([
     store.read([ENROLLING]),
+    store.read([REVISED]).then((found) => found.map(withPlan)),
     readFollowUpSettings(parts),
     listPatients(parts, checks),
   ]);
   const plans = rows.map(withPlan);
   const readFacts = await openFacts(parts, changed);
+  const planRunning = (enrolment: Enrolment): readonly Statement[] => {
+    const recurs = enrolment.plan.everyDays !== undefined;
+    const newer = revised.find((one) => one.planId === enrolment.planId && one.versionId !== enrolment.versionId);
+    const move = newer === undefined ? [] : planMove(parts, enrolment, newer);
+    // The triggers that continue and end a recurring enrolment read its own version.
+    if (newer !== undefined && recurs === (newer.plan.everyDays !== undefined))
+      return [...move, ...planReschedule(parts, settings, enrolment, newer)];
+    return [...move, ...(recurs ? planContacts(parts, settings, enrolment) : [])];
+  };
   const planPatient = async (followed: CheckedPatient): Promise<readonly Statement[]> => {
     const { ref } = followed;
     const { added, current } = decideEnrolments(await readFacts(followed), plans, nowOf(clock), timeZone);
     return [
       ...added.flatMap((enrolment) => planAdd(parts, settings, ref, enrolment)),
       ...current.flatMap(({ id, endReason }) => planEnd(id, endReason, nowOf(clock))),
-      ...current
-        .filter(({ plan, endReason }) => plan.everyDays !== undefined && endReason === null)
-        .flatMap((enrolment) => planContacts(parts, settings, enrolment)),
+      ...current.filter(({ endReason }) => endReason === null).flatMap(planRunning),
     ];
   };
   const statements = (

@@ -81,7 +81,8 @@ export class FollowedPatients {
       readClinicMap(this.#context),
       this.listEncounters(patient),
     ]);
-    return listAnchors({ clinicMap, encounters }, { plan, day: anchorDay }, this.#context.timeZone)[0]
+    const enrolling = { ...plan, department: plan.enrollingDepartment ?? plan.department };
+    return listAnchors({ clinicMap, encounters }, { plan: enrolling, day: anchorDay }, this.#context.timeZone)[0]
       ?.encounter;
   }
 

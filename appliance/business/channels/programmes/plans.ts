@@ -53,6 +53,12 @@ const END_ALL = `UPDATE follow_up_enrolments SET end_reason = 'stopped', is_fina
   WHERE plan_id = ?2 AND NOT is_final AND (ends_wall_ms > ?1
     OR version_id IN (SELECT id FROM follow_up_versions WHERE content ->> 'everyDays' IS NOT NULL))`;
 
+const CHECK_ENROLLED = `INSERT INTO follow_up_checks SELECT 'patient', patient_ref, ?1 FROM follow_up_enrolments
+  WHERE plan_id = ?2 AND end_reason IS NULL AND ends_wall_ms > ?1 ON CONFLICT DO NOTHING`;
+
+const scheduleOf = ({ department, days, everyDays, validDays }: Plan): string =>
+  JSON.stringify([department, days, everyDays, validDays]);
+
 /** A plan enrols from the start of the day on which it begins, so the encounters that have arrived since are read again. */
 function planCatchUp({ clock, timeZone }: ServiceContext): Statement {
   const sql = `INSERT INTO follow_up_checks SELECT 'patient', patient_ref, changed_wall_ms FROM his_items
@@ -273,7 +279,7 @@ export async function savePlan(
 async function putInForce(
   context: ServiceContext,
   actor: Actor,
-  { id, revision, draft: content }: PlanRow,
+  { id, revision, draft: content, content: replaced }: PlanRow,
   mayEnrol: (obstacle: Obstacle | null) => boolean,
 ): Promise<number> {
   const draft = parsePlan(content);
@@ -288,10 +294,12 @@ async function putInForce(
     content,
     approved_by: actor.accountId,
   });
+  const movesPatients = replaced !== null && scheduleOf(parsePlan(replaced)) !== scheduleOf(draft);
   await context.store.write([
     [ADD_VERSION, versionId, actor.accountId, nowWallMs, proof, id, revision],
     [USE_VERSION, versionId, nowWallMs, id, revision, Number(canStart)],
     planCatchUp(context),
+    ...(movesPatients ? [[CHECK_ENROLLED, nowWallMs, id] satisfies Statement] : []),
   ]);
   const after = await findRow(context, id);
   if (after?.versionId !== versionId) throw requestErrors.PANEL_CONFLICT({ what: 'the plan' });

@@ -26,6 +26,7 @@ export interface Enrolment {
   readonly planId: string;
   /** The version that the patient was enrolled in. */
   readonly plan: Plan;
+  readonly versionId?: string;
   /** The local date of the discharge, visit or enrolment. With the plan and the person, it identifies an enrolment. */
   readonly day: string;
   readonly endReason: EndReason | null;
@@ -153,10 +154,19 @@ function isReadmission(stay: Encounter, anchor: Anchor, zone: string): boolean {
   return (startWallMs ?? endWallMs) >= anchor.wallMs - overlapMs;
 }
 
+const isOpenStay = (stay: Encounter): boolean =>
+  stay.isInpatient === true && stay.status !== 'ended' && !isCancelled(stay);
+
 /** A patient who is followed from a list is not contacted during a stay, and is again after it. */
 function isInHospital(stay: Encounter, { day }: Enrolment, zone: string): boolean {
-  const { isInpatient, status, startWallMs = 0 } = stay;
-  return isInpatient === true && status !== 'ended' && !isCancelled(stay) && dayOf(startWallMs, zone) > day;
+  return isOpenStay(stay) && dayOf(stay.startWallMs ?? 0, zone) > day;
+}
+
+/** A stay that has been open for longer has probably only lost its discharge. */
+const STAY_MS_MAX = 60 * DAY_MS;
+
+export function isStaying(encounters: readonly Encounter[], nowWallMs: number): boolean {
+  return encounters.some((stay) => isOpenStay(stay) && (stay.startWallMs ?? 0) > nowWallMs - STAY_MS_MAX);
 }
 
 function decideEnd(

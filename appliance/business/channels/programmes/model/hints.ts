@@ -70,6 +70,7 @@ export const followUpHints = defineHints('followUp', {
   enrolled: { en: 'Already enrolled', zh: '已在计划中' },
   notSampled: { en: 'Not in the sample', zh: '未被抽中' },
   optedOut: { en: 'Has opted out', zh: '已退订' },
+  inHospital: { en: 'Is in hospital. Enrol after the discharge.', zh: '正在住院，请在出院后加入。' },
   reportedDead: { en: 'Is reported to have died', zh: '据称已故' },
   wrongNumber: { en: 'The number is reported to be wrong', zh: '号码据称有误' },
   superseded: { en: 'Was asked by another satisfaction programme', zh: '其他满意度调查已联系过' },

@@ -9,6 +9,7 @@ export interface ListedFacts {
   /** The patient attends a clinic of the programme's department. */
   readonly isInScope: boolean;
   readonly isDeceased: boolean;
+  readonly isInHospital: boolean;
   readonly hasNumber: boolean;
   readonly isSampled: boolean;
   /** The patient has a running enrolment in this programme. */
@@ -31,6 +32,7 @@ export function judgeListed(name: string, facts: ListedFacts | undefined): ListV
   )
     return endReason;
   if (facts.isEnrolled) return 'enrolled';
+  if (facts.isInHospital) return 'inHospital';
   if (endReason === 'superseded') return endReason;
   if (!facts.isSampled) return 'notSampled';
   return facts.hasNumber ? 'add' : 'noNumber';
