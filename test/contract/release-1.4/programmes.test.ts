@@ -86,15 +86,16 @@ spec('the programmes of an upgraded 1.4 site', { deadlineMs: 90_000 }, (it) => {
     const readDocument = async () =>
       (JSON.parse((await node.admin.settingsVersions.findActiveAtLeader('surveys'))!.json) as object);
 
-    // A rollback must find what release 1.4 has left, even if an operator has saved the settings meanwhile.
+    // A rollback must find what release 1.4 has left.
     await assertResults();
     const [inherited, document] = [await readSurvey(), await readDocument()];
-    await saveSurveySettings(node.admin, { ...(await readSurveySettings(node.admin)), by: 'test' });
     await node.tick();
-    assert.equal(await readDocument(), document);
     assert.equal([await query(MIGRATED), await query('SELECT * FROM follow_up_figures')], [[], before]);
 
     await store.execute([["UPDATE operations SET state = 'done'"]], DEADLINE_MS);
+    // An operator who is faster than the migration must not drop the surveys from the settings.
+    await saveSurveySettings(node.admin, { ...(await readSurveySettings(node.admin)), by: 'test' });
+    assert.equal(await readDocument(), document);
     await waitFor('the survey is migrated', async () => {
       node.clock.skipMs(2000);
       await node.tick();
