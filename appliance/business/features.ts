@@ -13,7 +13,7 @@ import { Conversations } from './channels/conversations/feature.js';
 import { DialerFeature } from './channels/dialer/feature.js';
 import { CallListsFeature } from './channels/call-lists/feature.js';
 import { CampaignsFeature } from './channels/campaigns/feature.js';
-import { FollowUpFeature } from './channels/programmes/feature.js';
+import { ProgrammeFeature } from './channels/programmes/feature.js';
 import { HisFeature, type HisOptions } from './patients/his/feature.js';
 import { InboxFeature } from './channels/inbox/feature.js';
 import { InsightsFeature } from './patients/insights/feature.js';
@@ -101,7 +101,7 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
     his: patients.outreach,
     slots: his.parts.slots,
   });
-  const followUp = new FollowUpFeature(context, {
+  const followUp = new ProgrammeFeature(context, {
     his: patients,
     sms,
     dialer,

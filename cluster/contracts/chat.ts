@@ -8,7 +8,7 @@ import type {
   ConversationMessage,
   MessageBody,
 } from './conversations.js';
-import type { FOLLOW_UP_PAGE_CONTRACT } from './programmes.js';
+import type { PROGRAMME_PAGE_CONTRACT } from './programmes.js';
 import type { REPORT_PAGE_CONTRACT } from './report-page.js';
 import { boolean, integer, oneOf, optional, text, type Schema } from '../base/params.js';
 import type { SURVEY_PAGE_CONTRACT } from './surveys.js';
@@ -149,4 +149,4 @@ export type PublicContract = typeof CHAT_WIDGET_CONTRACT &
   ConsentPageContract &
   typeof SURVEY_PAGE_CONTRACT &
   typeof REPORT_PAGE_CONTRACT &
-  typeof FOLLOW_UP_PAGE_CONTRACT;
+  typeof PROGRAMME_PAGE_CONTRACT;

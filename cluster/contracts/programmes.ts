@@ -1,4 +1,4 @@
-/** The methods of follow-up plans in the business process (docs/developer/programmes.md). */
+/** The methods of programmes in the business process (docs/developer/programmes.md). */
 import { CALLEE_INPUTS, type CallTurn } from '../rules/callees/model/call-turn.js';
 import { method, type Done } from '../base/contract.js';
 import { array, boolean, object, oneOf, optional, string, text } from '../base/params.js';
@@ -8,7 +8,7 @@ import { LIST_AGENT } from './call-lists.js';
 const id = text(64);
 
 /** For call control, on the socket of the self-service contract. */
-export const FOLLOW_UP_CALL_CONTRACT = {
+export const PROGRAMME_CALL_CONTRACT = {
   /**
    * Takes what the callee has said or entered, and returns the next turn. Safe to repeat, on either node.
    * @param outboundId The ID of the automated call.
@@ -33,10 +33,10 @@ export const FOLLOW_UP_CALL_CONTRACT = {
   }).returns<{ readonly dialogue: string; readonly turn: CallTurn }>(),
 };
 
-export type FollowUpCallContract = typeof FOLLOW_UP_CALL_CONTRACT;
+export type ProgrammeCallContract = typeof PROGRAMME_CALL_CONTRACT;
 
 /** For the public listener. */
-export const FOLLOW_UP_PAGE_CONTRACT = {
+export const PROGRAMME_PAGE_CONTRACT = {
   /** Serves `/f/<token>`. `body` is a URL-encoded form, and is empty for a GET request. */
   followUpPage: method({ token: text(100), body: string, language: string }).returns<{
     readonly status: number;
@@ -44,7 +44,7 @@ export const FOLLOW_UP_PAGE_CONTRACT = {
   }>(),
 };
 
-export const FOLLOW_UP_STEPS = [
+export const PROGRAMME_STEPS = [
   'identify',
   'locked',
   'question',
@@ -55,11 +55,11 @@ export const FOLLOW_UP_STEPS = [
 ] as const;
 
 /** The questionnaire of a patient whom an agent has taken from the call list. It says nothing about the plan until the patient has been verified. */
-export interface FollowUpTask {
+export interface ProgrammeTask {
   readonly id: string;
   /** Another patient with this number has the same date of birth. */
   readonly hasTwin: boolean;
-  readonly step: (typeof FOLLOW_UP_STEPS)[number];
+  readonly step: (typeof PROGRAMME_STEPS)[number];
   readonly planName?: string;
   readonly question?: Question;
 }
@@ -86,8 +86,8 @@ export type ListVerdict =
   | 'hisSilent';
 
 /** For the panel. A method with an `id` throws PANEL_NOT_FOUND unless the agent has reserved that task. */
-export const FOLLOW_UP_CONTRACT = {
-  followUpCall: method(LIST_AGENT).returns<{ readonly task: FollowUpTask | null }>(),
+export const PROGRAMME_CONTRACT = {
+  followUpCall: method(LIST_AGENT).returns<{ readonly task: ProgrammeTask | null }>(),
   /** @param digits The date of birth as `YYYYMMDD`, or the last six digits of the ID number. */
   verifyFollowUpCall: method({ ...LIST_AGENT, id, digits: text(8) }).returns<{
     readonly isVerified: boolean;
@@ -111,8 +111,8 @@ export const FOLLOW_UP_CONTRACT = {
   patientNames: method({ refs: array(id) }).returns<{ readonly names: readonly string[] }>(),
 };
 
-export type FollowUpContract = typeof FOLLOW_UP_CONTRACT;
+export type ProgrammeContract = typeof PROGRAMME_CONTRACT;
 
 declare module './business.js' {
-  interface PanelMethods extends FollowUpContract {}
+  interface PanelMethods extends ProgrammeContract {}
 }

@@ -3,7 +3,7 @@ import process from 'node:process';
 import { openRecogniser } from '#appliance/speech/engines/open-recogniser.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { seededRng } from '#cluster/base/rng.js';
-import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
+import { ProgrammeScene } from '#test/support/business/programme-scene.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { CALL_QUESTIONS } from '#test/support/speech/call-questions.js';
 import { CalledPatient, type Recognise } from '#test/support/speech/called-patient.js';
@@ -29,7 +29,7 @@ spec('an automated call with a real model', { deadlineMs: 180_000 }, (it, before
 
   async function call(t: TestContext) {
     const store = openMemoryStore(t);
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.approve({ questions: [wound, care], channels: ['call'], days: [0] });
     await scene.sendAdt('A03', PERSON);
     const patient = await CalledPatient.pickUp(scene);

@@ -1,6 +1,6 @@
 /** The script of a programme's call. The business process conducts the dialogue, and stores each answer at once. */
 import type { Client } from '#cluster/base/contract.js';
-import type { FollowUpCallContract } from '#cluster/contracts/programmes.js';
+import type { ProgrammeCallContract } from '#cluster/contracts/programmes.js';
 import type { CalleeInput } from '#cluster/rules/callees/model/call-turn.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
 import { writeNumber } from '#firmware-config/derive/dialled-forms.js';
@@ -11,7 +11,7 @@ import { isLineNeeded } from './model/decide-pace.js';
 import type { Script, ScriptedTurn } from './model/script.js';
 
 export interface QuestionnaireOptions {
-  readonly business: Client<FollowUpCallContract>;
+  readonly business: Client<ProgrammeCallContract>;
   readonly telephony: Pick<Telephony, 'hospital' | 'trunks'>;
   readonly dialPlan: Pick<DialPlan, 'normalise' | 'routing'>;
   readonly lines: Pick<TrunkCapacity, 'countLines'>;

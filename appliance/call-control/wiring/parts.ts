@@ -9,7 +9,7 @@ import type { AssistantContract } from '#cluster/contracts/assistant.js';
 import type { SelfServiceContract } from '#cluster/contracts/business.js';
 import type { Client } from '#cluster/base/contract.js';
 import type { DialerContract } from '#cluster/contracts/dialer.js';
-import type { FollowUpCallContract } from '#cluster/contracts/programmes.js';
+import type { ProgrammeCallContract } from '#cluster/contracts/programmes.js';
 import type { LoadContract } from '#cluster/contracts/surge.js';
 import type { CallSurveyContract } from '#cluster/contracts/surveys.js';
 import type { SortRequestContract } from '#cluster/contracts/specialties.js';
@@ -126,7 +126,7 @@ export interface CallControlOptions {
   /** The same process, for the requests for which no caller waits. */
   readonly business: Client<
     DialerContract &
-      FollowUpCallContract &
+      ProgrammeCallContract &
       LoadContract &
       CallSurveyContract &
       SortRequestContract &

@@ -14,7 +14,7 @@ import { CONVERSATIONS_TABLES } from './conversations.js';
 import { DESK_TABLES } from './desk.js';
 import { DIALER_TABLES } from './dialer.js';
 import { EMERGENCIES_TABLES } from './emergencies.js';
-import { FOLLOW_UP_TABLES } from './programmes.js';
+import { PROGRAMME_TABLES } from './programmes.js';
 import { HIS_TABLES } from './his.js';
 import { INSIGHTS_TABLES } from './insights.js';
 import { KEY_CUSTODY_TABLES } from './key-custody.js';
@@ -79,7 +79,7 @@ export const FEATURE_TABLES = [
   ARCHIVE_TABLES,
   DESK_TABLES,
   SELF_SERVICE_TABLES,
-  FOLLOW_UP_TABLES,
+  PROGRAMME_TABLES,
   INSIGHTS_TABLES,
   ASSISTANT_FACTS_TABLES,
   WRITE_RECEIPTS_TABLES,

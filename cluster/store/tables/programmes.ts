@@ -1,4 +1,4 @@
-/** The tables of follow-up plans (docs/developer/programmes.md). `sealed` holds the answers. */
+/** The tables of programmes (docs/developer/programmes.md). `sealed` holds the answers. */
 import { trackChanges } from '../changes.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
@@ -22,7 +22,7 @@ const queueFigures = (ids: string): string => `INSERT INTO programme_untallied $
 const answeredContacts = (condition: string): string =>
   `SELECT id FROM follow_up_contacts WHERE ${condition} AND answer_count > 0`;
 
-export const FOLLOW_UP_TABLES = defineTables({
+export const PROGRAMME_TABLES = defineTables({
   baseline: [
     // `draft` is the plan as it was last saved. It enrols only while `enrols_since_wall_ms` is set.
     // `authors` is a JSON array of the accounts that have saved the draft since its last approval.

@@ -1,6 +1,6 @@
 /** Measures one run of the follow-up job on a store with 50,000 active plans, without a lab site. */
 import { seededRng } from '#cluster/base/rng.js';
-import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
+import { ProgrammeScene } from '#test/support/business/programme-scene.js';
 import type { TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { withCleanUp, type BenchContext } from '../frame.js';
@@ -29,7 +29,7 @@ const COPY_CONTACTS = `INSERT INTO follow_up_contacts
 /** Enrols 50,000 patients. Only the first 500 are in the patient index. */
 export async function openEnrolled(context: BenchContext, t: TestContext) {
   const { client: store } = await startRqlited(t);
-  const scene = await FollowUpScene.open(t, store);
+  const scene = await ProgrammeScene.open(t, store);
   const { nodes } = scene;
   const job = nodes.site.a.features
     .flatMap(({ jobs = [] }) => jobs)

@@ -5,7 +5,7 @@ import { lastDays, periodOf } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { sum } from '#cluster/base/lists.js';
 import { seededRng } from '#cluster/base/rng.js';
-import { FollowUpScene, SATISFACTION } from '#test/support/business/follow-up-scene.js';
+import { ProgrammeScene, SATISFACTION } from '#test/support/business/programme-scene.js';
 import { TIME_ZONE } from '#test/support/his/hl7-peer.js';
 import type { TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -36,7 +36,7 @@ const ADD_FIGURES = `INSERT INTO programme_figures ${STAYS}
 
 async function measure(context: BenchContext, t: TestContext): Promise<void> {
   const { client: store } = await startRqlited(t);
-  const scene = await FollowUpScene.open(t, store);
+  const scene = await ProgrammeScene.open(t, store);
   await scene.start();
   const days = lastDays(365, scene.nodes.nowWallMs - 37 * DAY_MS, TIME_ZONE);
   const ratings = SATISFACTION.questions.filter(({ kind }) => kind === 'rating');

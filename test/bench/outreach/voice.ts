@@ -8,7 +8,7 @@ import { RealClock } from '#cluster/base/clock.js';
 import { seededRng, type Rng } from '#cluster/base/rng.js';
 import { chineseNumber } from '#cluster/rules/speech/model/spoken-numbers.js';
 import type { Question } from '#cluster/schema/questionnaire.js';
-import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
+import { ProgrammeScene } from '#test/support/business/programme-scene.js';
 import type { TestContext } from '#test/support/spec.js';
 import { CALL_QUESTIONS } from '#test/support/speech/call-questions.js';
 import { CalledPatient, type Intended } from '#test/support/speech/called-patient.js';
@@ -76,7 +76,7 @@ export async function measureCalls({ trials, add, log, signal, remainingMs }: Be
       const birth = ['19650308', '19521124', '19780615'][at % 3]!;
       const person = { id: 'P1', name: '王建国', birth, number: '13800138000' };
       const intended = programme.questions.map((question) => intend(question, rng));
-      const scene = await FollowUpScene.open({ defer } as TestContext, openMemoryStore({ defer }));
+      const scene = await ProgrammeScene.open({ defer } as TestContext, openMemoryStore({ defer }));
       const plan = { ...programme, channels: ['call'], days: [0] } as const;
       await (programme.purpose === 'clinical' ? scene.approve(plan) : scene.start(plan));
       await scene.sendAdt('A03', person);

@@ -8,7 +8,7 @@ import { chooseTemplate } from '#test/support/browser/choose-template.js';
 import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
-import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
+import { ProgrammeScene } from '#test/support/business/programme-scene.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -17,7 +17,7 @@ import { CAN_CALL } from '#test/support/tickets/ticket-site.js';
 
 const PATIENT = { id: 'P100', name: '李弢', birth: '19500517', number: '13911119999' };
 
-let scene: FollowUpScene;
+let scene: ProgrammeScene;
 let pages: PagesBrowser;
 let database: StorePort;
 
@@ -52,7 +52,7 @@ spec('programmes in the panel', { deadlineMs: 200_000 }, (it, before) => {
       height: 768,
     });
     t.defer(() => pages.close());
-    scene = await FollowUpScene.open(t, database, pages.panel);
+    scene = await ProgrammeScene.open(t, database, pages.panel);
     await scene.mapClinics();
   });
 

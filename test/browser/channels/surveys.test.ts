@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import { readChatSettings, saveChatSettings } from '#appliance/business/channels/chat/index.js';
-import { readFollowUpSettings, readSurveySettings } from '#appliance/business/channels/programmes/index.js';
+import { readProgrammeSettings, readSurveySettings } from '#appliance/business/channels/programmes/index.js';
 import type { Plan } from '#appliance/business/channels/programmes/schemas.js';
 import { readSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { formQuestionsOf } from '#appliance/business/channels/programmes/after-contact/survey-links.js';
@@ -166,7 +166,7 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
     await save();
     const { links } = (await readSurveySettings(node.admin)).settings;
     assert.equal(
-      [links.url, links.toHour, (await readFollowUpSettings(node.admin)).toHour],
+      [links.url, links.toHour, (await readProgrammeSettings(node.admin)).toHour],
       [ADDRESS, 18, 19],
     );
     await pages.setLanguage('zh');

@@ -12,7 +12,7 @@ import { Store } from '#cluster/store/store.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
 import { withSettings } from '#test/support/business/data-context.js';
-import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
+import { ProgrammeScene } from '#test/support/business/programme-scene.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
@@ -115,7 +115,7 @@ spec('the contact limit', { deadlineMs: 40_000 }, (it, before) => {
 
   it('counts a follow-up plan, a survey and a campaign together', async (t) => {
     await resetStore(store);
-    const plans = await FollowUpScene.open(t, store);
+    const plans = await ProgrammeScene.open(t, store);
     const scene = plans.nodes;
     const patient = { id: 'P1', name: '王珅', birth: '19500517', number: NUMBER.slice(3) };
     const manager = await plans.user('dutyManager');

@@ -5,7 +5,7 @@ import { seededRng, type Rng } from '#cluster/base/rng.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import type { CampaignScene } from '#test/support/business/campaign-scene.js';
-import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
+import { ProgrammeScene } from '#test/support/business/programme-scene.js';
 import { line, pid } from '#test/support/his/hl7-text.js';
 import { reorderWithRepeats } from '#test/support/his/reorder.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
@@ -19,8 +19,8 @@ const numberOf = (index: number): string => String(13_911_110_000 + index);
 
 let store: StorePort;
 
-async function open(t: TestContext, day = 1): Promise<FollowUpScene> {
-  const scene = await FollowUpScene.open(t, store);
+async function open(t: TestContext, day = 1): Promise<ProgrammeScene> {
+  const scene = await ProgrammeScene.open(t, store);
   await scene.approve({ days: [day], channels: ['link'], diagnoses: ['I50'], hisDepartments: ['CARD'] });
   // A plan enrols only the discharges since the day of its approval.
   scene.nodes.skip(DAY_MS);
@@ -40,7 +40,7 @@ function write(nodes: CampaignScene, index: number, [event, visit, diagnoses = [
 }
 
 /** Delivers each patient's messages in order, and runs the jobs after each, so that every interim state has its effect. */
-async function deliver(scene: FollowUpScene, patients: readonly (readonly string[])[]): Promise<void> {
+async function deliver(scene: ProgrammeScene, patients: readonly (readonly string[])[]): Promise<void> {
   for (let step = 0; patients.some(({ length }) => step < length); step += 1) {
     const messages = patients.flatMap((own) => own[step] ?? []);
     await Promise.all(messages.map((message) => scene.nodes.deliverHl7(message)));
@@ -48,7 +48,7 @@ async function deliver(scene: FollowUpScene, patients: readonly (readonly string
   }
 }
 
-async function settle(scene: FollowUpScene): Promise<void> {
+async function settle(scene: ProgrammeScene): Promise<void> {
   const pending = `SELECT 1 FROM follow_up_checks UNION ALL SELECT 1 FROM follow_up_contacts WHERE due_wall_ms <= ?
     UNION ALL SELECT 1 FROM sms_messages WHERE state IN ('waiting', 'sending')`;
   await scene.until('all invitations are out', async () =>

@@ -2,7 +2,7 @@
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { resetStore } from '#test/support/business/business-node.js';
-import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
+import { ProgrammeScene } from '#test/support/business/programme-scene.js';
 import { serveHttp, type Reply } from '#test/support/business/web-adapters.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
@@ -38,7 +38,7 @@ function answer(resources: ReadonlyMap<string, Stored>, url: URL, sorts: boolean
 }
 
 async function open(t: TestContext) {
-  const scene = await FollowUpScene.open(t, store);
+  const scene = await ProgrammeScene.open(t, store);
   const { nodes } = scene;
   const resources = new Map<string, Stored>();
   const server = { sorts: true, failing: /^$/ };

@@ -1,6 +1,6 @@
 /** Follow-up plans from the HL7 feed to the record in the HIS, on two business processes, a panel and a test store. */
 import type { TaskList, TaskView } from '#appliance/business/patients/tasks/schemas.js';
-import { saveFollowUpSettings } from '#appliance/business/channels/programmes/index.js';
+import { saveProgrammeSettings } from '#appliance/business/channels/programmes/index.js';
 import type { OutcomeWeek, PlanView } from '#appliance/business/channels/programmes/schemas.js';
 import {
   getMessageText,
@@ -10,12 +10,12 @@ import {
 } from '#appliance/business/channels/sms/index.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
-import type { FollowUpTask } from '#cluster/contracts/programmes.js';
+import type { ProgrammeTask } from '#cluster/contracts/programmes.js';
 import type { QuestionnaireRecord } from '#cluster/contracts/patient.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { resetStore } from '#test/support/business/business-node.js';
-import { FollowUpScene, PLAN, type Person } from '#test/support/business/follow-up-scene.js';
+import { ProgrammeScene, PLAN, type Person } from '#test/support/business/programme-scene.js';
 import { stallIndexing } from '#test/support/business/stall-indexing.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { PRESSURE_PAIR } from '#test/support/speech/call-questions.js';
@@ -32,9 +32,9 @@ let store: StorePort;
 
 async function open(
   t: TestContext,
-  changes?: Parameters<FollowUpScene['approve']>[0],
-): Promise<FollowUpScene> {
-  const scene = await FollowUpScene.open(t, store);
+  changes?: Parameters<ProgrammeScene['approve']>[0],
+): Promise<ProgrammeScene> {
+  const scene = await ProgrammeScene.open(t, store);
   if (changes !== undefined) await scene.approve(changes);
   return scene;
 }
@@ -45,7 +45,7 @@ const readTickets = () =>
 const readEmergencies = () =>
   query('SELECT state, callback FROM conversations WHERE emergency_wall_ms IS NOT NULL');
 
-async function untilRecord(scene: FollowUpScene, { id }: Person): Promise<QuestionnaireRecord> {
+async function untilRecord(scene: ProgrammeScene, { id }: Person): Promise<QuestionnaireRecord> {
   const prefix = `questionnaire ${id} `;
   const { received } = scene.nodes.site.his;
   const request = await scene.until('the HIS has the answers', () =>
@@ -55,13 +55,13 @@ async function untilRecord(scene: FollowUpScene, { id }: Person): Promise<Questi
 }
 
 /** Has a new agent take the next patient. */
-async function takeCall(scene: FollowUpScene) {
+async function takeCall(scene: ProgrammeScene) {
   await scene.tick(3);
   const agent = await scene.user('agent');
   const { task } = JSON.parse((await agent('tasks/take', { source: 'followUp' })).body) as { task: TaskView };
   const { id } = task.parts[0]!;
   const read = async () => ({
-    ...(JSON.parse((await agent('programme-calls')).body) as { task: FollowUpTask }).task,
+    ...(JSON.parse((await agent('programme-calls')).body) as { task: ProgrammeTask }).task,
     listed: (JSON.parse((await agent('tasks')).body) as TaskList).tasks[0]!,
   });
   return {
@@ -556,7 +556,7 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     const { settings, version } = await readSmsSettings(a.admin);
     await saveSmsSettings(a.admin, { settings: { ...settings, isEnabled: false }, version, by: 'test' });
     assert.is(await read(), 'true noSms');
-    await saveFollowUpSettings(a.admin, { settings: { fromHour: 9, toHour: 20 }, version: 1, by: 'test' });
+    await saveProgrammeSettings(a.admin, { settings: { fromHour: 9, toHour: 20 }, version: 1, by: 'test' });
     assert.is(await read(), 'true noLinkAddress');
     await scene.approve({ channels: ['link', 'call'] });
     assert.is(await read(), 'true noLinkAddress');

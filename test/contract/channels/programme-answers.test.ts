@@ -1,6 +1,6 @@
 /** What becomes of real answers: their limits, their results, their tasks, and who may see them. */
 import { updateEnrolments } from '#appliance/business/channels/programmes/enrol.js';
-import { FollowUpFeature } from '#appliance/business/channels/programmes/feature.js';
+import { ProgrammeFeature } from '#appliance/business/channels/programmes/feature.js';
 import { EXAMPLE_PLANS } from '#appliance/business/channels/programmes/model/examples.js';
 import type {
   EnrolmentSummary,
@@ -16,11 +16,11 @@ import { withChecksum } from '#firmware-config/load/config-checksum.js';
 import type { ImportResponse } from '#web-admin/http/run-import.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import {
-  FollowUpScene,
+  ProgrammeScene,
   HYPERTENSION,
   SATISFACTION,
   type Person,
-} from '#test/support/business/follow-up-scene.js';
+} from '#test/support/business/programme-scene.js';
 import { assert, spec } from '#test/support/spec.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { openTestStore } from '#test/support/store/test-store.js';
@@ -61,7 +61,7 @@ const readTickets = async () =>
     text: dataKey.decrypt('tickets.description', String(row['description'])),
   }));
 
-async function enrol(scene: FollowUpScene, patients: readonly Person[], id = 'heart'): Promise<void> {
+async function enrol(scene: ProgrammeScene, patients: readonly Person[], id = 'heart'): Promise<void> {
   const nurse = await scene.user('agent');
   for (const one of patients) {
     await scene.sendAdt('A08', one);
@@ -73,14 +73,14 @@ async function enrol(scene: FollowUpScene, patients: readonly Person[], id = 'he
 }
 
 /** Opens a patient's link, gives the date of birth, and then the answers. */
-async function respond(scene: FollowUpScene, patient: Person, ...values: string[]) {
+async function respond(scene: ProgrammeScene, patient: Person, ...values: string[]) {
   const submit = scene.browse(await scene.untilToken(patient));
   let page = await submit({ birth: patient.birth });
   for (const value of values) page = await submit({ value });
   return { page, submit };
 }
 
-async function readResults(scene: FollowUpScene, id: string, department = 'reception'): Promise<Results> {
+async function readResults(scene: ProgrammeScene, id: string, department = 'reception'): Promise<Results> {
   await scene.until(
     'the answers are counted',
     async () => (await query('SELECT 1 FROM programme_untallied')).length === 0 || undefined,
@@ -92,14 +92,14 @@ async function readResults(scene: FollowUpScene, id: string, department = 'recep
 }
 
 /** Gives the ward CARD to Pharmacy, which a satisfaction programme then rates. */
-async function ratePharmacy(scene: FollowUpScene, allClinics = ['reception']): Promise<void> {
+async function ratePharmacy(scene: ProgrammeScene, allClinics = ['reception']): Promise<void> {
   const manager = await scene.user('dutyManager');
   const { version } = await json<{ version: number }>(manager('clinic-map'));
   const clinics = [{ code: 'CARD', name: '', departments: ['pharmacy'] }];
   assert.is((await manager('clinic-map', { version, allClinics, clinics })).status, 200);
 }
 
-async function startAtPharmacy(scene: FollowUpScene, changes: Partial<Plan>, revision = 0): Promise<string> {
+async function startAtPharmacy(scene: ProgrammeScene, changes: Partial<Plan>, revision = 0): Promise<string> {
   const supervisor = await scene.user('supervisor', 'pharmacy');
   const saved = await supervisor('programmes/stay', {
     ...SATISFACTION,
@@ -120,7 +120,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('are judged by a corrected limit, whether the patient was enrolled, was asked or had answered before', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.approve(asking(systolic(280), TAKES));
     const [enrolled, asked, answered] = people(3) as [Person, Person, Person];
     await enrol(scene, [enrolled, asked, answered]);
@@ -142,7 +142,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('are asked on the days of a new version, and go to its department, also for a patient who was enrolled before', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     const plan = { channels: ['link'], questions: [systolic(180)], worryingScore: undefined } as unknown as Plan;
     await scene.approve({ ...plan, days: [2, 14] });
     await scene.sendAdt('A03', WANG);
@@ -171,7 +171,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('are not asked of a listed patient who is in hospital, and the nurse is told so', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.approve(asking(TAKES));
     await scene.sendAdt('A01', WANG);
     const nurse = await scene.user('agent');
@@ -182,7 +182,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('stay under the question as it was asked, unless the approver has seen the edit as a spelling correction', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.approve(asking({ ...TAKES, texts: { zh: '您每天按医嘱服要吗？' } }));
     await enrol(scene, people(5));
     for (const one of people(5)) await respond(scene, one, '1');
@@ -211,7 +211,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('are reported under the text that each patient saw, and judged by the limit in force, in any order of edits', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     const draw = (count: number): number => t.rng.bytes(1)[0]! % count;
     let limit = 200;
     await scene.approve(asking(systolic(limit, '读数0')));
@@ -245,7 +245,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('show on the same day to the department that runs a satisfaction programme', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await ratePharmacy(scene);
     const options = ['网上', '窗口'].map((zh) => ({ texts: { zh }, score: 0, level: 'normal' }) as const);
     const questions = [SATISFACTION.questions[0]!, { id: 'booked', texts: { zh: '您怎样挂号？' }, options }];
@@ -263,7 +263,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('wait for the end of the month for a rated department, which is told how many and until when', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await ratePharmacy(scene);
     assert.match(await startAtPharmacy(scene, {}), 'version');
     for (const one of people(7)) await scene.sendAdt('A03', one);
@@ -283,7 +283,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('cannot be sent to a rated department by any setting, nor by a later change of the clinic map', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await ratePharmacy(scene);
     const all = {
       ...SATISFACTION.questions[0]!,
@@ -315,7 +315,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('name no patient in a complaint if the complaints office is a rated department', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await ratePharmacy(scene);
     assert.match(await startAtPharmacy(scene, {}), 'version');
     const manager = await scene.user('dutyManager');
@@ -330,7 +330,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('become a complaint for any low rating, and for a remark that announces one', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.start({ channels: ['link'], lowScoreDepartment: 'complaints' });
     for (const one of people(3)) await scene.sendAdt('A03', one);
     await respond(scene, person(1), '3', '1', '1', '1', '医生态度很差我要投诉');
@@ -343,7 +343,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('are all in the task of a nurse, who also sees, ends and restarts the enrolment', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.approve({ ...HYPERTENSION, channels: ['link'] });
     await enrol(scene, [WANG]);
     await respond(scene, WANG, '1', '165', '95', '1');
@@ -368,7 +368,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('open an urgent ticket if a flagged pressure is asked again, and is then an emergency', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.approve({ ...HYPERTENSION, channels: ['link'] });
     await enrol(scene, [WANG]);
     await respond(scene, WANG, '1', '85', '90', '190');
@@ -379,14 +379,14 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('are given on a page that names the hospital', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     const settings = withChecksum('settings', { hospital: { zh: '示范医院', en: "St John's" } });
     await scene.nodes.site.a.admin.store.configVersions.addFirst('settings', settings, 'test');
     assert.match(await scene.browse('unknown')({}), '<h1>St John&#39;s · Questionnaire</h1>');
   });
 
   it('are refused from a nurse who has had no answered call to the patient', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await store.execute([scene.planAnsweredCall(person(2))], 5000);
     await scene.start({ channels: ['agent'] });
     await scene.sendAdt('A03', WANG);
@@ -402,7 +402,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('come from every row of a list unless a sample is asked for, and the preview says why a row is left out', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.start({
       ...EXAMPLE_PLANS.get('example-outpatient')!,
       department: 'reception',
@@ -433,7 +433,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it("wait for no other patient's check, and the task list leaves the queue of checks to the job", async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.approve(asking(TAKES));
     await enrol(scene, people(3));
     const { submit } = await respond(scene, WANG);
@@ -447,7 +447,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
     await scene.sendAdt('A08', WANG, { patient: { 30: 'Y' } });
     assert.match(await submit({ value: '1' }), 'no longer open');
     assert.is(await countQueued(), 2);
-    await updateEnrolments(scene.nodes.site.a.features.find((one) => one instanceof FollowUpFeature)!.parts);
+    await updateEnrolments(scene.nodes.site.a.features.find((one) => one instanceof ProgrammeFeature)!.parts);
     assert.is(await countQueued(), 0);
   });
 });

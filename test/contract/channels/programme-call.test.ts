@@ -2,7 +2,7 @@
 import { allPrompts } from '#cluster/rules/speech/model/prompt-catalogue.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { findCue } from '#ops/tooling/lab/demo-page/programme-cues.js';
-import { FollowUpScene, type Person } from '#test/support/business/follow-up-scene.js';
+import { ProgrammeScene, type Person } from '#test/support/business/programme-scene.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { CALL_QUESTIONS, PRESSURE_PAIR } from '#test/support/speech/call-questions.js';
@@ -20,7 +20,7 @@ const query = async (sql: string) =>
 const readTickets = () => query("SELECT type || ' ' || priority FROM tickets");
 
 async function call(t: TestContext, canListen = true) {
-  const scene = await FollowUpScene.open(t, store);
+  const scene = await ProgrammeScene.open(t, store);
   await scene.approve({ questions: [wound, medicine, pressure, remark], channels: ['call'], days: [0] });
   await scene.sendAdt('A03', WANG);
   return { scene, patient: await CalledPatient.pickUp(scene, canListen) };
@@ -81,7 +81,7 @@ spec("a programme's automated call", (it, before) => {
     ],
   ] as const)
     it(title, async (t) => {
-      const scene = await FollowUpScene.open(t, store);
+      const scene = await ProgrammeScene.open(t, store);
       await scene.approve({
         questions: [...PRESSURE_PAIR, medicine],
         channels: ['call'],
@@ -95,7 +95,7 @@ spec("a programme's automated call", (it, before) => {
 
   it("asks the demo's visitor what the demo page expects, and can do so twice in a day", async (t) => {
     const panel = await openTicketPanel(t, store);
-    const scene = await FollowUpScene.open(t, store, panel);
+    const scene = await ProgrammeScene.open(t, store, panel);
     await scene.mapClinics();
     await scene.sendAdt('A03', { id: 'P0000000', name: '王珅', birth: '19800517', number: '13800138000' });
     for (const tickets of [1, 2]) {
@@ -133,7 +133,7 @@ spec("a programme's automated call", (it, before) => {
   });
 
   it('asks for satisfaction without a name, a date of birth or the name of the programme', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.start({ questions: [care], channels: ['call'] });
     await scene.sendAdt('A03', WANG);
     const patient = await CalledPatient.pickUp(scene);
@@ -193,7 +193,7 @@ spec("a programme's automated call", (it, before) => {
     });
 
   it('opens one ticket for what the callee of a reminder says, although the result is reported twice', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.approve({ channels: ['call'] });
     await scene.sendAdt('A03', WANG);
     const { id, claim } = await scene.untilCall();

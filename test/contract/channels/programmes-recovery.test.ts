@@ -6,7 +6,7 @@ import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import type { HeldView } from '#web-admin/features/site/promotion/schemas.js';
 import { backUp, openBareNode } from '#test/support/backup/restore-site.js';
 import { resetStore } from '#test/support/business/business-node.js';
-import { FollowUpScene, type Person } from '#test/support/business/follow-up-scene.js';
+import { ProgrammeScene, type Person } from '#test/support/business/programme-scene.js';
 import { planServedCall, sendSurveyLinks } from '#test/support/business/served-calls.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { copyTables } from '#test/support/store/copy-tables.js';
@@ -29,10 +29,10 @@ const [SILENT, ANSWERS, OPTS_OUT, DIES, UNREPLICATED, LATER] = PEOPLE as [
 ];
 
 const read = (store: StorePort, statement: Statement) => store.query(statement, 'weak', DEADLINE_MS);
-const countLinks = (scene: FollowUpScene): string => PEOPLE.map((one) => scene.tokensOf(one).length).join('');
+const countLinks = (scene: ProgrammeScene): string => PEOPLE.map((one) => scene.tokensOf(one).length).join('');
 
 /** Four patients are discharged at night into a programme that sends a link, and calls on the next day. */
-async function discharge(scene: FollowUpScene): Promise<void> {
+async function discharge(scene: ProgrammeScene): Promise<void> {
   await scene.start({ channels: ['link', 'call'] });
   scene.nodes.skipTo(22);
   for (const one of [SILENT, ANSWERS, OPTS_OUT, DIES]) await scene.sendAdt('A03', one);
@@ -40,7 +40,7 @@ async function discharge(scene: FollowUpScene): Promise<void> {
   assert.is(countLinks(scene), '000000');
 }
 
-async function answer(scene: FollowUpScene, person: Person): Promise<string> {
+async function answer(scene: ProgrammeScene, person: Person): Promise<string> {
   const submit = scene.browse(await scene.untilToken(person));
   let page = await submit({});
   for (const value of ['5', '5', '5', '5', '']) page = await submit({ value });
@@ -48,7 +48,7 @@ async function answer(scene: FollowUpScene, person: Person): Promise<string> {
 }
 
 /** What the first site does until the next morning. */
-async function workOn(scene: FollowUpScene): Promise<void> {
+async function workOn(scene: ProgrammeScene): Promise<void> {
   await scene.sendAdt('A03', UNREPLICATED);
   await scene.tick(3);
   scene.nodes.skipTo(10);
@@ -60,7 +60,7 @@ async function workOn(scene: FollowUpScene): Promise<void> {
 }
 
 /** Lets the clock reach each hour in turn, and returns the calls as the hour and the patient. */
-async function listCalls(scene: FollowUpScene, ...hours: readonly number[]): Promise<readonly string[]> {
+async function listCalls(scene: ProgrammeScene, ...hours: readonly number[]): Promise<readonly string[]> {
   const calls: string[] = [];
   for (const hour of hours) {
     scene.nodes.skipTo(hour);
@@ -77,7 +77,7 @@ async function promote(t: TestContext) {
   const [outdated, current] = await Promise.all([openRqlitedStore(t), openRqlitedStore(t)]);
   await Promise.all([resetStore(outdated), resetStore(current)]);
   let active = outdated;
-  const scene = await FollowUpScene.open(t, {
+  const scene = await ProgrammeScene.open(t, {
     execute: (...request) => active.execute(...request),
     query: (...request) => active.query(...request),
   });
@@ -128,7 +128,7 @@ spec('programmes after a disaster', { deadlineMs: 120_000 }, (it) => {
 
   it('repeat nothing after a restore into the running site', async (t) => {
     const node = await openBareNode(t);
-    const scene = await FollowUpScene.open(t, node.store);
+    const scene = await ProgrammeScene.open(t, node.store);
     await discharge(scene);
     const restore = await backUp({ ...node, clock: scene.nodes.site.a.clock });
     await workOn(scene);
@@ -139,7 +139,7 @@ spec('programmes after a disaster', { deadlineMs: 120_000 }, (it) => {
 
   it('contact none of the patients in doubt after a restore onto bare machines, and count their answers again', async (t) => {
     const [old, node] = [await openBareNode(t), await openBareNode(t)];
-    const scene = await FollowUpScene.open(t, old.store);
+    const scene = await ProgrammeScene.open(t, old.store);
     await discharge(scene);
     scene.nodes.skipTo(10);
     await answer(scene, ANSWERS);
@@ -150,7 +150,7 @@ spec('programmes after a disaster', { deadlineMs: 120_000 }, (it) => {
     assert.equal(await listCalls(scene, 23, 14), ['14 王珅']);
     await Promise.all([scene.nodes.site.a, scene.nodes.site.b].map(({ business }) => business.stop()));
 
-    const bare = await FollowUpScene.open(t, node.store);
+    const bare = await ProgrammeScene.open(t, node.store);
     bare.nodes.skip(scene.nodes.nowWallMs + DAY_MS / 24 - bare.nodes.nowWallMs);
     await restore({ ...node, clock: bare.nodes.site.a.clock });
     assert.equal([await listCalls(bare, 16, 23, 14), countLinks(scene)], [[], '111100']);
@@ -159,7 +159,7 @@ spec('programmes after a disaster', { deadlineMs: 120_000 }, (it) => {
 
   it('send no caller a second survey link after such a restore', async (t) => {
     const [old, node] = [await openBareNode(t), await openBareNode(t)];
-    const scene = await FollowUpScene.open(t, old.store);
+    const scene = await ProgrammeScene.open(t, old.store);
     await sendSurveyLinks(scene);
     await old.store.execute([planServedCall(scene, SILENT)], DEADLINE_MS);
     await scene.nodes.untilSms(SILENT.number, /\/s\//);
@@ -169,7 +169,7 @@ spec('programmes after a disaster', { deadlineMs: 120_000 }, (it) => {
     await scene.nodes.untilSms(UNREPLICATED.number, /\/s\//);
     await Promise.all([scene.nodes.site.a, scene.nodes.site.b].map(({ business }) => business.stop()));
 
-    const bare = await FollowUpScene.open(t, node.store);
+    const bare = await ProgrammeScene.open(t, node.store);
     bare.nodes.skip(scene.nodes.nowWallMs + 10 * MINUTE_MS - bare.nodes.nowWallMs);
     await restore({ ...node, clock: bare.nodes.site.a.clock });
     await bare.tick(3);
@@ -183,7 +183,7 @@ spec('programmes after a disaster', { deadlineMs: 120_000 }, (it) => {
 
   it('hold later questionnaires after such a restore, until an operator has supplied the opt-outs and deaths since the backup', async (t) => {
     const [old, node] = [await openBareNode(t), await openBareNode(t)];
-    const scene = await FollowUpScene.open(t, old.store);
+    const scene = await ProgrammeScene.open(t, old.store);
     await scene.approve({ channels: ['call'], days: [2, 9] });
     for (const one of [SILENT, DIES]) await scene.sendAdt('A03', one);
     await scene.tick(3);
@@ -192,7 +192,7 @@ spec('programmes after a disaster', { deadlineMs: 120_000 }, (it) => {
     await scene.sendAdt('A08', DIES, { patient: { 30: 'Y' } });
     await Promise.all([scene.nodes.site.a, scene.nodes.site.b].map(({ business }) => business.stop()));
 
-    const bare = await FollowUpScene.open(t, node.store);
+    const bare = await ProgrammeScene.open(t, node.store);
     bare.nodes.skip(scene.nodes.nowWallMs + DAY_MS / 24 - bare.nodes.nowWallMs);
     await restore({ ...node, clock: bare.nodes.site.a.clock });
     assert.equal(await listCalls(bare, 10, 9, 12), []);

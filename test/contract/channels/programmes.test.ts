@@ -1,6 +1,6 @@
 /** Satisfaction programmes, lists and the ends of an automatic call, on two business processes, a panel and a test store. */
 import { finishCall } from '#appliance/business/channels/programmes/call-outcomes.js';
-import { FollowUpFeature } from '#appliance/business/channels/programmes/feature.js';
+import { ProgrammeFeature } from '#appliance/business/channels/programmes/feature.js';
 import type { CallOutcome } from '#appliance/business/channels/programmes/model/after-call.js';
 import type { EnrolmentSummary, Results } from '#appliance/business/channels/programmes/schemas.js';
 import { dayOf } from '#cluster/base/calendar.js';
@@ -10,11 +10,11 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import type { ImportResponse } from '#web-admin/http/run-import.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import {
-  FollowUpScene,
+  ProgrammeScene,
   HYPERTENSION,
   SATISFACTION,
   type Person,
-} from '#test/support/business/follow-up-scene.js';
+} from '#test/support/business/programme-scene.js';
 import { planServedCall, sendSurveyLinks } from '#test/support/business/served-calls.js';
 import { INTERFACE } from '#test/support/business/his-scene.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -31,11 +31,11 @@ const [WANG, LI, YE] = [person(1), person(2, '李弢'), person(3, '葉芳')];
 let store: StorePort;
 
 const query = (sql: string) => store.query([sql], 'weak', 5000);
-const readTasks = async (scene: FollowUpScene): Promise<string> =>
+const readTasks = async (scene: ProgrammeScene): Promise<string> =>
   (await (await scene.user('agent'))('tasks')).body;
 
 async function readResults(
-  scene: FollowUpScene,
+  scene: ProgrammeScene,
   id: string,
   question?: string,
   role = 'supervisor',
@@ -51,24 +51,24 @@ async function readResults(
 }
 
 /** Ends the next automatic call, twice as after a lost response. */
-async function endCall(scene: FollowUpScene, outcome: CallOutcome): Promise<void> {
+async function endCall(scene: ProgrammeScene, outcome: CallOutcome): Promise<void> {
   const call = await scene.until('the patient is called', async () => (await scene.nodes.claimCalls())[0]);
   for (const node of [scene.nodes.site.a, scene.nodes.site.b]) {
-    const { parts } = node.features.find((one) => one instanceof FollowUpFeature)!;
+    const { parts } = node.features.find((one) => one instanceof ProgrammeFeature)!;
     await finishCall(parts, (await parts.contacts.find('delivery_id = ?', call.id))!, outcome, '备注');
   }
   await scene.nodes.endCalls([call], 'hungUp');
 }
 
 /** Has an agent take the next patient of a list, and record a result after an answered call. */
-async function recordResult(scene: FollowUpScene, list: string, result: AgentResult): Promise<void> {
+async function recordResult(scene: ProgrammeScene, list: string, result: AgentResult): Promise<void> {
   const { b } = scene.nodes.site;
   const take = async () => (await b.panel('takeCallTask', { id: list, agent: 'li' })).task ?? undefined;
   const { id } = await scene.until('an agent has a patient', take);
   await b.panel('finishCallTask', { id, agent: 'li', result, callId: 'answered' });
 }
 
-async function withdrawReport(scene: FollowUpScene): Promise<void> {
+async function withdrawReport(scene: ProgrammeScene): Promise<void> {
   const [{ id }] = (await scene.listEnrolments()) as [EnrolmentSummary];
   const resume = async (department: string) =>
     (await (await scene.user('supervisor', department))(`enrolments/${id}/resume`, {})).status;
@@ -96,7 +96,7 @@ async function assertRanking(
 }
 
 /** Lets the days pass, and returns the numbers that were called. */
-async function listCalls(scene: FollowUpScene, days: number): Promise<readonly string[]> {
+async function listCalls(scene: ProgrammeScene, days: number): Promise<readonly string[]> {
   const numbers: string[] = [];
   for (let day = 0; day < days; day += 1) {
     scene.nodes.skip(DAY_MS);
@@ -113,7 +113,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('rank departments, wards and doctors as plain SQL does on the same answers, and show no patient', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.start({ channels: ['link'] });
     const doctors = ['D1^张^伟', 'D2^张^伟', 'D3^陈^明', 'D1^张^伟', 'D2^张^伟', 'D3^陈^明', 'D4^刘^洋', ''];
     const stays = Array.from({ length: 26 }, (_, at) => ({
@@ -189,7 +189,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('rank the departments and agents of a survey after calls as plain SQL does on the same answers', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await sendSurveyLinks(scene);
     const calls = Array.from({ length: 20 }, (_, at) => ({
       number: person(at).number,
@@ -218,7 +218,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('refuse clinical content without a clinician, a dead branch, and a channel that cannot be used', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.mapClinics();
     const supervisor = await scene.user('supervisor');
     const save = async (changes: object, revision = 0) =>
@@ -263,7 +263,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('show the bad rows of a list first, and then ask each quarter until the patient dies or the programme is ended', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.approve({ ...HYPERTENSION, channels: ['link'] });
     for (const one of [WANG, LI]) await scene.sendAdt('A08', one);
     await scene.sendAdt('A08', YE, { patient: { 30: 'Y' } });
@@ -334,7 +334,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('ask a patient once for overlapping programmes, and send a low score with its remark to the chosen department', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     for (const id of ['stay', 'again'])
       await scene.start({ channels: ['link'], lowScoreDepartment: 'pharmacy' }, id);
     await scene.sendAdt('A03', WANG);
@@ -351,7 +351,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('ask a clinical questionnaire once for two programmes, and show that in the second', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     const plan = { ...HYPERTENSION, trigger: 'discharge', diagnoses: ['I50'], channels: ['link'] } as const;
     await scene.approve(plan);
     await scene.approve({ ...plan, channels: ['link', 'call'] }, 'again');
@@ -377,7 +377,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('give the nurses a task for a patient without a number', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.approve({ days: [0], reportsUnreached: true });
     await scene.sendAdt('A03', { ...WANG, number: '' });
     await scene.tick(3);
@@ -386,7 +386,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('ask a HIS without a feed for the patients of a list, and again before each invitation', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     const { a, his } = scene.nodes.site;
     const manager = await scene.user('dutyManager');
     const connect = async (uses: readonly string[]) => {
@@ -428,7 +428,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('treat an option that triage reads as an emergency as one', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     const [symptoms] = HYPERTENSION.questions;
     const options = symptoms!.options!.map((one) => ({ ...one, level: 'normal' }) as const);
     await scene.start({ channels: ['link'], questions: [{ ...symptoms!, options }] });
@@ -440,7 +440,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('send a waiting invitation as soon as the contact hours are widened', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.start({ channels: ['link'] });
     scene.nodes.skipTo(7);
     await scene.sendAdt('A03', WANG);
@@ -455,7 +455,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('try the channels in the order of the programme', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.start({ channels: ['call', 'link'] });
     await scene.sendAdt('A03', WANG);
     await endCall(scene, 'noAnswer');
@@ -465,7 +465,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('call again when asked to call later, but not at night and not for ever', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.start({ channels: ['call'] });
     await scene.sendAdt('A03', WANG);
     await endCall(scene, 'later');
@@ -480,7 +480,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('stop all messages after a reported death, until staff withdraw the report', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.approve({ channels: ['call'], days: [0, 1, 3] });
     await scene.sendAdt('A03', WANG);
     await endCall(scene, 'died');
@@ -495,7 +495,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('stop them also after a death that an agent records, each time that it is recorded', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.approve({ channels: ['agent'], days: [0] });
     await scene.approve({ ...HYPERTENSION, trigger: 'discharge', diagnoses: ['I50'], days: [2] }, 'other');
     await scene.sendAdt('A03', WANG);
@@ -514,7 +514,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
 
   for (const kind of ['appointment', 'list'] as const)
     it(`stop them after a death on a call list of the kind "${kind}", which staff can withdraw without an enrolment`, async (t) => {
-      const scene = await FollowUpScene.open(t, store);
+      const scene = await ProgrammeScene.open(t, store);
       const { nodes } = scene;
       await scene.mapClinics();
       await nodes.book(1, nodes.nowWallMs + 5 * HOUR_MS);
@@ -534,7 +534,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
     });
 
   it('do not guess who has died if a list names no patient of the HIS, and say so in the ticket', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.sendAdt('A08', WANG);
     const settings = {
       kind: 'list',
@@ -552,7 +552,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('end the programme and list the number if an agent is asked not to call again', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.approve({ purpose: 'clinical', channels: ['agent', 'call'] });
     await scene.sendAdt('A03', WANG);
     await recordResult(scene, 'due', 'doNotContact');
@@ -562,7 +562,7 @@ spec('programmes', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('leave a wrong number alone until the HIS has another, and a refusal for good', async (t) => {
-    const scene = await FollowUpScene.open(t, store);
+    const scene = await ProgrammeScene.open(t, store);
     await scene.approve({ channels: ['call'], days: [0, 1, 2] });
     await scene.sendAdt('A03', LI);
     await endCall(scene, 'doNotCall');

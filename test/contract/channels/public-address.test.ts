@@ -1,9 +1,9 @@
 /** The one public address, on a site whose features were each given their own. */
 import { readChatSettings } from '#appliance/business/channels/chat/index.js';
 import {
-  readFollowUpSettings,
+  readProgrammeSettings,
   readSurveySettings,
-  saveFollowUpSettings,
+  saveProgrammeSettings,
   saveSurveySettings,
 } from '#appliance/business/channels/programmes/index.js';
 import { readReportRelease, saveReportRelease } from '#appliance/business/patients/access/index.js';
@@ -57,7 +57,7 @@ spec('the public address', { deadlineMs: 60_000 }, (it, before) => {
       (await readChatSettings(context)).settings.publicUrl,
       (await readConsentSettings(context)).settings?.publicUrl,
       (await readReportRelease(context)).publicUrl,
-      (await readFollowUpSettings(context)).publicUrl,
+      (await readProgrammeSettings(context)).publicUrl,
       (await readSurveySettings(context)).settings.links.url,
     ];
     return { context, read, save, saveWithApproval, setLinks, listStored };
@@ -67,7 +67,7 @@ spec('the public address', { deadlineMs: 60_000 }, (it, before) => {
     const { context, read, save, saveWithApproval, setLinks, listStored } = await open(t);
     await saveConsentSettings(context, { ...FIRST, settings: { ...BASE_SETTINGS, pin: '1234' } });
     await saveReportRelease(context, { ...FIRST, settings: laboratoryRules() });
-    await saveFollowUpSettings(context, {
+    await saveProgrammeSettings(context, {
       ...FIRST,
       settings: { publicUrl: 'https://f.example/x', fromHour: 7, toHour: 8 },
     });
@@ -82,7 +82,7 @@ spec('the public address', { deadlineMs: 60_000 }, (it, before) => {
     assert.is((await read()).publicUrl, NEW);
     assert.equal((await readConsentSettings(context)).secretNames, ['pin']);
     assert.equal((await readReportRelease(context)).kinds, laboratoryRules().kinds);
-    assert.is((await readFollowUpSettings(context)).fromHour, 7);
+    assert.is((await readProgrammeSettings(context)).fromHour, 7);
   });
 
   it("starts no feature's links, and leaves an outside survey service alone", async (t) => {

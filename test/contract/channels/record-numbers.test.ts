@@ -5,7 +5,7 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { CampaignScene } from '#test/support/business/campaign-scene.js';
-import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
+import { ProgrammeScene } from '#test/support/business/programme-scene.js';
 import { phoneOf } from '#test/support/his/polled-his.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
@@ -59,7 +59,7 @@ async function openReminders(t: TestContext): Promise<CampaignScene> {
 }
 
 async function openFollowUp(t: TestContext) {
-  const scene = await FollowUpScene.open(t, store);
+  const scene = await ProgrammeScene.open(t, store);
   await scene.approve();
   const personAt = (number: string) => ({ ...PATIENT, birth: '', number });
   return { scene, nodes: scene.nodes, personAt };

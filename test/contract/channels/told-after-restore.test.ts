@@ -6,7 +6,7 @@ import type { OperatingError } from '#cluster/base/errors.js';
 import { planHeldDecision } from '#cluster/dr/held-work.js';
 import { backUp, openBareNode } from '#test/support/backup/restore-site.js';
 import type { BusinessNode } from '#test/support/business/business-node.js';
-import { FollowUpScene, type Person } from '#test/support/business/follow-up-scene.js';
+import { ProgrammeScene, type Person } from '#test/support/business/programme-scene.js';
 import { CORRECTED, ToldScene } from '#test/support/business/told-scene.js';
 import { phoneOf } from '#test/support/his/polled-his.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
@@ -134,7 +134,7 @@ spec('what patients are told after a restore', { deadlineMs: 240_000 }, (it) => 
 
   it('is no second invitation to a follow-up: an agent calls instead', async (t) => {
     const [old, node] = [await openBareNode(t), await openBareNode(t)];
-    const scene = await FollowUpScene.open(t, old.store);
+    const scene = await ProgrammeScene.open(t, old.store);
     const [invited, discharged, next] = ['王珅', '李娜', '赵敏'].map((name, index) => ({
       id: `P${index}`,
       name,
@@ -152,7 +152,7 @@ spec('what patients are told after a restore', { deadlineMs: 240_000 }, (it) => 
     await scene.untilToken(discharged);
     await stop(scene.nodes.site.a, scene.nodes.site.b);
 
-    const bare = await FollowUpScene.open(t, node.store);
+    const bare = await ProgrammeScene.open(t, node.store);
     bare.nodes.skip(scene.nodes.nowWallMs + 30 * MINUTE_MS - bare.nodes.nowWallMs);
     await restore({ ...node, clock: bare.nodes.site.a.clock });
     await bare.tick(3);

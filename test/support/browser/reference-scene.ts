@@ -6,7 +6,7 @@ import { createAdapter } from '#appliance/business/patients/connectors/adapters.
 import { dayOf } from '#cluster/base/calendar.js';
 import { FakeClock, RealClock } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
-import type { FOLLOW_UP_PAGE_CONTRACT } from '#cluster/contracts/programmes.js';
+import type { PROGRAMME_PAGE_CONTRACT } from '#cluster/contracts/programmes.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import { Store } from '#cluster/store/store.js';
 import { withChecksum } from '#firmware-config/load/config-checksum.js';
@@ -156,7 +156,7 @@ export async function openReferenceScene(t: TestContext) {
     /** Opens the link of a message in the patient's own browser. */
     async openLink(text: string) {
       const phone = await page.context().browser()!.newPage();
-      const serve = clientOf<typeof FOLLOW_UP_PAGE_CONTRACT>(nodes[1]!.business.publicMethods);
+      const serve = clientOf<typeof PROGRAMME_PAGE_CONTRACT>(nodes[1]!.business.publicMethods);
       await phone.route('**', async (route, request) => {
         const token = request.url().split('/f/')[1] ?? 'none';
         const { status, html } = await serve('followUpPage', {

@@ -4,10 +4,10 @@ import { STANDARD_SURVEY } from '#appliance/business/channels/programmes/model/i
 import { encryptCallNumbers } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { dataKey } from '../store/test-data-key.js';
-import type { FollowUpScene } from './follow-up-scene.js';
+import type { ProgrammeScene } from './programme-scene.js';
 
 /** Gives every caller a link to the standard survey. */
-export async function sendSurveyLinks({ nodes }: FollowUpScene): Promise<void> {
+export async function sendSurveyLinks({ nodes }: ProgrammeScene): Promise<void> {
   const { a, b } = nodes.site;
   const { settings, version } = await readSurveySettings(a.admin);
   const rules = [{ channel: 'sms', percent: 100 } as const];
@@ -19,7 +19,7 @@ export async function sendSurveyLinks({ nodes }: FollowUpScene): Promise<void> {
 
 /** Plans the CDR of a call from a national number that ends now. */
 export function planServedCall(
-  { nodes }: FollowUpScene,
+  { nodes }: ProgrammeScene,
   call: { readonly number: string; readonly department?: string; readonly agent?: string },
 ): Statement {
   const { number, department = 'reception', agent = '1001' } = call;

@@ -3,7 +3,7 @@
 import { dayOf } from '#cluster/base/calendar.js';
 import type { TrunkInput } from '#cluster/schema/devices.js';
 import type { ContractKey } from '#web-admin/http/contract.js';
-import { PLAN } from '../business/follow-up-scene.js';
+import { PLAN } from '../business/programme-scene.js';
 import { REMINDER } from '../business/campaign-scene.js';
 import { APPOINTMENT } from '../business/his-scene.js';
 import { TokenIssuer } from '../business/token-issuer.js';

@@ -2,7 +2,7 @@
  * The writes of test/contract/security/each-role.test.ts that act on a patient's task, message or form. The HIS or a colleague
  * first makes that object, so only the roles that may use the route pay for it.
  */
-import { saveFollowUpSettings } from '#appliance/business/channels/programmes/index.js';
+import { saveProgrammeSettings } from '#appliance/business/channels/programmes/index.js';
 import { hisLink } from '#appliance/business/patients/his-link/index.js';
 import { ArticleStore } from '#appliance/business/patients/knowledge/index.js';
 import type { TaskList } from '#appliance/business/patients/tasks/schemas.js';
@@ -11,7 +11,7 @@ import type { ContractKey } from '#web-admin/http/contract.js';
 import { clientOf } from '../business/business-node.js';
 import { CODE } from '../business/consent-patient.js';
 import { nextTotp } from '../business/consent-scene.js';
-import { HYPERTENSION, PLAN, SATISFACTION } from '../business/follow-up-scene.js';
+import { HYPERTENSION, PLAN, SATISFACTION } from '../business/programme-scene.js';
 import { line, obr, obx, pid } from '../his/hl7-text.js';
 import { planCall } from '../panel/contact-records.js';
 import { Person } from '../panel/person.js';
@@ -110,7 +110,7 @@ async function enrol(site: LoneUserSite): Promise<string> {
   if (ids.has('enrolment')) return ids.get('enrolment')!;
   const [manager, clinician] = [await logIn(site, 'dutyManager'), await logIn(site, 'clinician')];
   const settings = { fromHour: 0, toHour: 24 };
-  await saveFollowUpSettings(nodes.site.a.admin, { settings, version: 0, by: 'test' });
+  await saveProgrammeSettings(nodes.site.a.admin, { settings, version: 0, by: 'test' });
   const { version } = await manager.call<{ version: number }>('clinic-map');
   await manager.call('clinic-map', { version, allClinics: ['reception'], clinics: [] });
   await manager.call('programmes/heart', { ...PLAN, channels: ['agent'], revision: 0 });

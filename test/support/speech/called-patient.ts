@@ -8,7 +8,7 @@ import type { SpeechSegment } from '#cluster/rules/speech/model/speech-segment.j
 import { valueWords } from '#cluster/rules/speech/model/value-words.js';
 import type { Question } from '#cluster/schema/questionnaire.js';
 import type { BusinessNode } from '../business/business-node.js';
-import type { FollowUpScene, Person } from '../business/follow-up-scene.js';
+import type { ProgrammeScene, Person } from '../business/programme-scene.js';
 import { IvrCaller, type Business } from '../fakes/ivr-caller.js';
 
 /** What a patient means to answer, and in which words. */
@@ -32,17 +32,17 @@ export class CalledPatient {
   readonly heard: string[] = [];
   hasPressedKey = false;
   wasAskedUrgency = false;
-  readonly #scene: FollowUpScene;
+  readonly #scene: ProgrammeScene;
   readonly #call: OutboundCall;
 
-  private constructor(scene: FollowUpScene, call: OutboundCall, canListen: boolean) {
+  private constructor(scene: ProgrammeScene, call: OutboundCall, canListen: boolean) {
     this.#scene = scene;
     this.#call = call;
     this.line = new IvrCaller(this.businessOf(scene.nodes.site.a), canListen);
   }
 
   /** Answers the next automated call, and listens to its opening. */
-  static async pickUp(scene: FollowUpScene, canListen = true): Promise<CalledPatient> {
+  static async pickUp(scene: ProgrammeScene, canListen = true): Promise<CalledPatient> {
     const call = await scene.untilCall();
     const patient = new CalledPatient(scene, call, canListen);
     await patient.line.pickUp(call);

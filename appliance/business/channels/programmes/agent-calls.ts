@@ -4,7 +4,7 @@ import { DONE, type Handlers } from '#cluster/base/contract.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { ListAgent } from '#cluster/contracts/call-lists.js';
-import type { FollowUpContract, FollowUpTask } from '#cluster/contracts/programmes.js';
+import type { ProgrammeContract, ProgrammeTask } from '#cluster/contracts/programmes.js';
 import { HOLDS_INVITATIONS } from '#cluster/dr/held-work.js';
 import { questionHints } from '#cluster/schema/question-hints.js';
 import { findValue } from '#cluster/rules/questionnaires/model/questionnaire.js';
@@ -19,12 +19,12 @@ import type { CallOutcome } from './model/after-call.js';
 import { isRated } from './model/anonymity.js';
 import { stepOf, type Respondent } from './model/step.js';
 import type { Contact } from './contact-store.js';
-import { followUpHints } from './model/hints.js';
+import { programmeHints } from './model/hints.js';
 import { isClinical, maySkip } from './model/plan.js';
 import { contactHoursAt } from './model/schedule.js';
 import { closeAsDuplicate, readOverlap } from './overlaps.js';
-import type { FollowUpParts } from './parts.js';
-import { readFollowUpSettings } from './settings.js';
+import type { ProgrammeParts } from './parts.js';
+import { readProgrammeSettings } from './settings.js';
 
 const RETRY_MS = 2 * HOUR_MS;
 const ATTEMPTS_MAX = 3;
@@ -51,12 +51,12 @@ const respondentOf = ({ agent }: ListAgent): Respondent => ({
 const scopeOf = ({ departments }: ListAgent): string | null =>
   departments ? JSON.stringify(departments) : null;
 
-async function isQuiet(parts: FollowUpParts): Promise<boolean> {
+async function isQuiet(parts: ProgrammeParts): Promise<boolean> {
   const nowWallMs = nowOf(parts.clock);
-  return contactHoursAt(await readFollowUpSettings(parts), nowWallMs, parts.timeZone).fromWallMs > nowWallMs;
+  return contactHoursAt(await readProgrammeSettings(parts), nowWallMs, parts.timeZone).fromWallMs > nowWallMs;
 }
 
-function findReserved(parts: FollowUpParts, agent: ListAgent): Promise<Contact | undefined> {
+function findReserved(parts: ProgrammeParts, agent: ListAgent): Promise<Contact | undefined> {
   return findCurrent(parts, `agent = ?1 AND ${IN_SCOPE} ORDER BY c.id`, agent.agent, scopeOf(agent));
 }
 
@@ -76,7 +76,7 @@ function decideFinish(contact: Contact, { result, isUnproven }: Outcome, nowWall
   };
 }
 
-async function findHeld(parts: FollowUpParts, agent: ListAgent): Promise<HeldPatient | undefined> {
+async function findHeld(parts: ProgrammeParts, agent: ListAgent): Promise<HeldPatient | undefined> {
   const { contacts, patients, clock } = parts;
   const contact = await findReserved(parts, agent);
   if (contact === undefined) return undefined;
@@ -133,7 +133,7 @@ async function findHeld(parts: FollowUpParts, agent: ListAgent): Promise<HeldPat
 }
 
 /** All plans share one list. */
-export function supplyContacts(parts: FollowUpParts): CallListSupplier {
+export function supplyContacts(parts: ProgrammeParts): CallListSupplier {
   const { store, contacts, patients, clock } = parts;
   return {
     async list(agent) {
@@ -173,7 +173,7 @@ export function supplyContacts(parts: FollowUpParts): CallListSupplier {
 
 /** Runs work on the agent's own task. @throws PANEL_NOT_FOUND */
 function withTask<Result>(
-  parts: FollowUpParts,
+  parts: ProgrammeParts,
   request: ListAgent & { readonly id: string },
   work: (contact: Contact) => Promise<Result>,
 ): Promise<Result> {
@@ -185,7 +185,7 @@ function withTask<Result>(
   });
 }
 
-async function describe(parts: FollowUpParts, contact: Contact, agent: ListAgent): Promise<FollowUpTask> {
+async function describe(parts: ProgrammeParts, contact: Contact, agent: ListAgent): Promise<ProgrammeTask> {
   const followed = await parts.patients.findContacted(contact);
   const step = stepOf(contact, respondentOf(agent), nowOf(parts.clock));
   const task = {
@@ -197,8 +197,8 @@ async function describe(parts: FollowUpParts, contact: Contact, agent: ListAgent
 }
 
 export function questionnaireHandlers(
-  parts: FollowUpParts,
-): Omit<Handlers<FollowUpContract>, 'patientNames' | 'enrolPatients'> {
+  parts: ProgrammeParts,
+): Omit<Handlers<ProgrammeContract>, 'patientNames' | 'enrolPatients'> {
   const { clock } = parts;
   return {
     followUpCall: async (agent) => {
@@ -219,12 +219,12 @@ export function questionnaireHandlers(
       withTask(parts, request, async (contact) => {
         const step = stepOf(contact, respondentOf(request), nowOf(clock));
         if (step.kind === 'identify' || step.kind === 'locked' || step.kind === 'closed')
-          throw badField('value', 'the answer was not saved', followUpHints.verifyAgain.en);
+          throw badField('value', 'the answer was not saved', programmeHints.verifyAgain.en);
         const question =
           step.kind === 'question' && step.question.id === request.questionId ? step.question : undefined;
         const isSkipped = question !== undefined && request.value === '' && maySkip(contact.plan, question);
         if (question !== undefined && !isSkipped && findValue(question, request.value) === undefined)
-          throw badField('value', 'does not answer the question', followUpHints.possibleAnswer.en);
+          throw badField('value', 'does not answer the question', programmeHints.possibleAnswer.en);
         const { answers } = await answer(parts, contact, respondentOf(request), request);
         if (answers.length < contact.answers.length)
           throw badField('value', 'contradicts the previous answer', questionHints.pressure.en);

@@ -24,7 +24,7 @@ import { isClinical, maySkip } from './model/plan.js';
 import { hashOf, stepOf, type Respondent } from './model/step.js';
 import { judgeAnswer } from './model/versions.js';
 import { planEscalation } from './nurse-tasks.js';
-import type { FollowUpParts } from './parts.js';
+import type { ProgrammeParts } from './parts.js';
 
 const SESSION_MS = 30 * MINUTE_MS;
 
@@ -32,7 +32,7 @@ const SESSION_MS = 30 * MINUTE_MS;
  * Reads a contact for its respondent, as `listCurrent` does. From then on an open questionnaire keeps its wording, because
  * the respondent may have seen a question.
  */
-export function findCurrent(parts: FollowUpParts, ...condition: Statement): Promise<Contact | undefined> {
+export function findCurrent(parts: ProgrammeParts, ...condition: Statement): Promise<Contact | undefined> {
   const { contacts } = parts;
   return retryIfChanged(async () => {
     const [contact] = await listCurrent(parts, ...condition);
@@ -47,7 +47,7 @@ export function findCurrent(parts: FollowUpParts, ...condition: Statement): Prom
  * gain nothing.
  */
 export async function verify(
-  parts: FollowUpParts,
+  parts: ProgrammeParts,
   contact: Contact,
   respondent: Respondent,
   digits: string,
@@ -71,7 +71,7 @@ export async function verify(
 
 /** Returns undefined unless the value answers the question, or is empty and the question may be skipped. */
 async function findAnswer(
-  { inbox }: FollowUpParts,
+  { inbox }: ProgrammeParts,
   { plan }: Contact,
   question: Question,
   given: string,
@@ -98,7 +98,7 @@ async function findAnswer(
  * @returns The contact has one answer fewer if this one has made a blood pressure impossible. Both are then asked again.
  */
 export async function answer(
-  parts: FollowUpParts,
+  parts: ProgrammeParts,
   contact: Contact,
   respondent: Respondent,
   { questionId, value }: Pick<Answer, 'questionId' | 'value'>,
@@ -138,6 +138,6 @@ export async function answer(
 }
 
 /** Ends the plan at the patient's request. It does not enrol this patient again. */
-export function decline({ store, clock }: FollowUpParts, contact: Contact): Promise<void> {
+export function decline({ store, clock }: ProgrammeParts, contact: Contact): Promise<void> {
   return store.write(planEnd(contact.enrolmentId, 'declined', nowOf(clock)));
 }

@@ -6,7 +6,7 @@ import { planOptOut } from '../sms/opt-outs.js';
 import { planEnd, type Contact } from './contact-store.js';
 import { decideAfterCall, type CallOutcome } from './model/after-call.js';
 import { planNurseTask, type TaskReason } from './nurse-tasks.js';
-import type { FollowUpParts } from './parts.js';
+import type { ProgrammeParts } from './parts.js';
 
 const TASKS = ['unconfirmedFlag', 'doubt', 'wrongNumber', 'died'] as const satisfies readonly TaskReason[];
 
@@ -18,7 +18,7 @@ interface Dialled {
 
 /** The HIS may have changed the patient's number since the call began. */
 async function findCalledNumber(
-  { store, dataKey }: FollowUpParts,
+  { store, dataKey }: ProgrammeParts,
   contact: Contact,
 ): Promise<string | undefined> {
   const [row] = await store.read(['SELECT sealed FROM outbound_calls WHERE id = ?', contact.deliveryId]);
@@ -28,7 +28,7 @@ async function findCalledNumber(
 }
 
 async function planEnds(
-  parts: FollowUpParts,
+  parts: ProgrammeParts,
   contact: Contact,
   outcome: CallOutcome,
   dialled: Dialled | undefined,
@@ -53,7 +53,7 @@ async function planEnds(
  * @throws STORE_REFUSED if the contact has changed since it was read.
  */
 export async function finishCall(
-  parts: FollowUpParts,
+  parts: ProgrammeParts,
   contact: Contact,
   outcome: CallOutcome,
   note = '',

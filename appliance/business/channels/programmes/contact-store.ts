@@ -15,7 +15,7 @@ import {
   type ContactProblem,
   type ContactState,
   type EndReason,
-  type FollowUpChannel,
+  type ProgrammeChannel,
 } from './model/codes.js';
 import { judgeAnswer, withCurrentLimits, type Version } from './model/versions.js';
 import type { Plan } from './schemas.js';
@@ -23,7 +23,7 @@ import type { Plan } from './schemas.js';
 declare module '#cluster/store/table-rows.js' {
   interface ColumnValues {
     'follow_up_contacts.state': ContactState;
-    'follow_up_contacts.channel': FollowUpChannel;
+    'follow_up_contacts.channel': ProgrammeChannel;
     'follow_up_contacts.problem': ContactProblem;
     'follow_up_enrolments.end_reason': EndReason;
   }
@@ -38,7 +38,7 @@ export interface Contact {
   /** How many of the plan's steps (`stepsOf`) have been tried or passed over. */
   readonly step: number;
   /** That of the last invitation or answer. */
-  readonly channel: FollowUpChannel | null;
+  readonly channel: ProgrammeChannel | null;
   readonly problem: ContactProblem | null;
   /** The ID of the last SMS or automated call. */
   readonly deliveryId: string | null;

@@ -3,7 +3,7 @@ import { dayOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import type { Handlers } from '#cluster/base/contract.js';
 import { badField } from '#cluster/base/request-errors.js';
-import type { FollowUpContract, ListVerdict } from '#cluster/contracts/programmes.js';
+import type { ProgrammeContract, ListVerdict } from '#cluster/contracts/programmes.js';
 import { LISTED } from '#cluster/store/store.js';
 import { Deadline } from '../../base/deadline.js';
 import { retryIfChanged } from '../../base/retry-if-changed.js';
@@ -12,11 +12,11 @@ import { ENROLLING, openFacts, planAdd, withEncounters, withPlan } from './enrol
 import { isFinal } from './model/codes.js';
 import { decideEnrolments, isSampled, isStaying } from './model/decide-enrolments.js';
 import { windowsOf } from './model/schedule.js';
-import { followUpHints } from './model/hints.js';
+import { programmeHints } from './model/hints.js';
 import { judgeListed } from './model/judge-listed.js';
-import type { FollowUpParts } from './parts.js';
+import type { ProgrammeParts } from './parts.js';
 import type { ListedPatient } from './schemas.js';
-import { readFollowUpSettings } from './settings.js';
+import { readProgrammeSettings } from './settings.js';
 
 type Judged = readonly [ListVerdict, ref?: string, stoppedId?: string | undefined];
 
@@ -27,9 +27,9 @@ const ASSERT_NEW = `INSERT INTO follow_up_checks SELECT NULL, NULL, NULL FROM fo
   WHERE patient_ref IN ${LISTED} AND +plan_id = ? AND +day = ? AND end_reason IS NOT 'stopped'`;
 
 /** The preview decides by the same rules as the job, so a patient whom it announces is not dropped afterwards. */
-export function enrolListed(parts: FollowUpParts): Handlers<FollowUpContract>['enrolPatients'] {
+export function enrolListed(parts: ProgrammeParts): Handlers<ProgrammeContract>['enrolPatients'] {
   const { store, his, patients, clock, timeZone } = parts;
-  const enrol: Handlers<FollowUpContract>['enrolPatients'] = async ({
+  const enrol: Handlers<ProgrammeContract>['enrolPatients'] = async ({
     planId,
     rows,
     isDryRun,
@@ -37,7 +37,7 @@ export function enrolListed(parts: FollowUpParts): Handlers<FollowUpContract>['e
   }) => {
     const enrolling = (await store.read([ENROLLING])).map(withPlan).find((one) => one.planId === planId);
     if (enrolling?.plan.trigger !== 'list')
-      throw badField('id', 'takes no list', followUpHints.listProgramme.en);
+      throw badField('id', 'takes no list', programmeHints.listProgramme.en);
     if (!(await patients.load())) return { verdicts: rows.map(() => 'unknown' as const), refs: [] };
     const { plan } = enrolling;
     const scope = await his.outreach.readScope({ departmentId: plan.department, clinics: 'all' });
@@ -87,7 +87,7 @@ export function enrolListed(parts: FollowUpParts): Handlers<FollowUpContract>['e
     const judged = await Promise.all(rows.map(judge));
     const refs = isDryRun ? [] : judged.flatMap(([, ref]) => ref ?? []);
     if (refs.length > 0) {
-      const settings = await readFollowUpSettings(parts);
+      const settings = await readProgrammeSettings(parts);
       const enrolment = { ...enrolling, day, endReason: null, endsWallMs: nowWallMs };
       await store.write([
         [ASSERT_NEW, JSON.stringify(refs), planId, day],

@@ -19,9 +19,9 @@ import {
   type PatientFacts,
 } from './model/decide-enrolments.js';
 import { contactHoursAt, windowsOf } from './model/schedule.js';
-import type { FollowUpParts } from './parts.js';
-import type { FollowUpSettings, Plan } from './schemas.js';
-import { readFollowUpSettings } from './settings.js';
+import type { ProgrammeParts } from './parts.js';
+import type { ProgrammeSettings, Plan } from './schemas.js';
+import { readProgrammeSettings } from './settings.js';
 
 declare module '#cluster/store/table-rows.js' {
   interface ColumnValues {
@@ -78,8 +78,8 @@ const REPORTS = `SELECT kind, phone_key AS phoneKey FROM callee_reports WHERE pa
 
 /** Adds the questionnaires that are open or still to come. Safe to repeat. */
 function planContacts(
-  { clock, timeZone }: FollowUpParts,
-  settings: FollowUpSettings,
+  { clock, timeZone }: ProgrammeParts,
+  settings: ProgrammeSettings,
   { id, plan, day }: Pick<Enrolment, 'id' | 'plan' | 'day'>,
 ): readonly Statement[] {
   const nowWallMs = nowOf(clock);
@@ -104,8 +104,8 @@ function planContacts(
 }
 
 export function planAdd(
-  parts: FollowUpParts,
-  settings: FollowUpSettings,
+  parts: ProgrammeParts,
+  settings: ProgrammeSettings,
   patientRef: string,
   { planId, versionId, plan, day, endReason, endsWallMs }: NewEnrolment,
 ): readonly Statement[] {
@@ -122,7 +122,7 @@ export function planAdd(
 }
 
 async function findReported(
-  { store, his }: FollowUpParts,
+  { store, his }: ProgrammeParts,
   { ref, mergedRefs, number, numbers }: CheckedPatient,
 ): Promise<PatientFacts['reported']> {
   const reports = await store.read([REPORTS, JSON.stringify([ref, ...mergedRefs])]);
@@ -138,7 +138,7 @@ export interface CheckedPatient extends FollowedPatient {
 }
 
 export async function withEncounters(
-  { patients }: FollowUpParts,
+  { patients }: ProgrammeParts,
   one: FollowedPatient,
 ): Promise<CheckedPatient> {
   const encounters = await patients.listEncounters(one);
@@ -147,7 +147,7 @@ export async function withEncounters(
 }
 
 /** Returns a function that gathers what decides the enrolments of one of these patients. */
-export async function openFacts(parts: FollowUpParts, checked: readonly CheckedPatient[]) {
+export async function openFacts(parts: ProgrammeParts, checked: readonly CheckedPatient[]) {
   const { store, patients } = parts;
   const [clinicMap, optedOut] = await Promise.all([
     readClinicMap(parts),
@@ -174,7 +174,7 @@ export async function openFacts(parts: FollowUpParts, checked: readonly CheckedP
 }
 
 async function listPatients(
-  parts: FollowUpParts,
+  parts: ProgrammeParts,
   checks: readonly Check[],
 ): Promise<readonly CheckedPatient[]> {
   const { patients, dataKey } = parts;
@@ -192,7 +192,7 @@ async function listPatients(
 
 /** Starts the channels again for each invitation that has gone, or would go, to a number that is no longer the patient's. */
 async function planReinvitations(
-  { store, dataKey, clock }: FollowUpParts,
+  { store, dataKey, clock }: ProgrammeParts,
   patients: readonly CheckedPatient[],
 ): Promise<readonly Statement[]> {
   const numbers = new Map(
@@ -211,7 +211,7 @@ async function planReinvitations(
 
 /** @returns Whether the query has found any checks. */
 async function handleBatch(
-  parts: FollowUpParts,
+  parts: ProgrammeParts,
   readChecks: () => Promise<readonly Check[]>,
 ): Promise<boolean> {
   const { store, his, patients, clock, timeZone } = parts;
@@ -221,7 +221,7 @@ async function handleBatch(
   const [rows, revised, settings, changed] = await Promise.all([
     store.read([ENROLLING]),
     store.read([REVISED]).then((found) => found.map(withPlan)),
-    readFollowUpSettings(parts),
+    readProgrammeSettings(parts),
     listPatients(parts, checks),
   ]);
   const plans = rows.map(withPlan);
@@ -258,13 +258,13 @@ async function handleBatch(
 }
 
 /** Empties the queue of checks, which may take minutes. Only the job calls this. */
-export async function updateEnrolments(parts: FollowUpParts): Promise<void> {
+export async function updateEnrolments(parts: ProgrammeParts): Promise<void> {
   const readChecks = () => parts.store.read([`${CHECKS} ${FIRST_BATCH}` as const]);
   while (await retryIfChanged(() => handleBatch(parts, readChecks)));
 }
 
 /** Handles only the checks of these patients and their numbers. */
-async function updatePatients(parts: FollowUpParts, refs: readonly string[]): Promise<void> {
+async function updatePatients(parts: ProgrammeParts, refs: readonly string[]): Promise<void> {
   const { store, patients, dataKey } = parts;
   const found = await Promise.all(refs.map((ref) => patients.find(ref)));
   const keys = found.flatMap((one) =>
@@ -276,7 +276,7 @@ async function updatePatients(parts: FollowUpParts, refs: readonly string[]): Pr
 
 /** Reads contacts after any death, readmission or opt-out of their own patients has been applied to them. */
 export async function listCurrent(
-  parts: FollowUpParts,
+  parts: ProgrammeParts,
   ...condition: Statement
 ): Promise<readonly Contact[]> {
   const isPending = (await parts.store.read(['SELECT 1 FROM follow_up_checks LIMIT 1'])).length > 0;

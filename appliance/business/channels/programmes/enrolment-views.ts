@@ -23,7 +23,7 @@ import type {
   ListedPatient,
   OutcomeWeek,
 } from './schemas.js';
-import { followUpHints } from './model/hints.js';
+import { programmeHints } from './model/hints.js';
 
 const LISTED_MAX = 200;
 const IN_SCOPE = '(?1 IS NULL OR +department IN (SELECT value FROM json_each(?1)))';
@@ -172,7 +172,7 @@ export async function restartEnrolment(context: DataContext, actor: Actor, id: s
     id,
     nowWallMs,
   ]);
-  if (possible.length === 0) throw badField('id', 'cannot be started again', followUpHints.notRestartable.en);
+  if (possible.length === 0) throw badField('id', 'cannot be started again', programmeHints.notRestartable.en);
   await context.store.write(planRestart(id, nowWallMs));
   return patientRef;
 }
@@ -242,7 +242,7 @@ export async function readOutcomes(context: DataContext, days: Days): Promise<Ou
   const { store, clock, timeZone } = context;
   const [first, last] = days;
   if (!days.every(isDay) || last < first || Date.parse(last) - Date.parse(first) > 731 * DAY_MS)
-    throw badField('to', 'is not valid', followUpHints.twoYears.en);
+    throw badField('to', 'is not valid', programmeHints.twoYears.en);
   const { from, to } = periodOf(days, timeZone);
   const [dayRows, ticketRows] = await Promise.all([
     store.scan([ENROLMENT_DAYS, ...days]),

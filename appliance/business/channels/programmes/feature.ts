@@ -1,8 +1,8 @@
-/** Follow-up plans (docs/developer/programmes.md). */
+/** Programmes (docs/developer/programmes.md). */
 import {
-  FOLLOW_UP_CALL_CONTRACT,
-  FOLLOW_UP_CONTRACT,
-  FOLLOW_UP_PAGE_CONTRACT,
+  PROGRAMME_CALL_CONTRACT,
+  PROGRAMME_CONTRACT,
+  PROGRAMME_PAGE_CONTRACT,
 } from '#cluster/contracts/programmes.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import { LISTED } from '#cluster/store/store.js';
@@ -18,7 +18,7 @@ import { listCurrent, updateEnrolments } from './enrol.js';
 import { FollowedPatients } from './followed-patients.js';
 import { handleDueContacts, INVITATION_KEY } from './invite.js';
 import { serveLinkPage } from './link-page.js';
-import type { FollowUpParts, FollowUpServices } from './parts.js';
+import type { ProgrammeParts, ProgrammeServices } from './parts.js';
 import { tallyAnswers } from './tally.js';
 
 /** Short, so that a backlog of thousands takes minutes. An idle job only reads its replica. */
@@ -28,14 +28,14 @@ const HELD_MS = 15_000;
 const NEXT_DUE = `SELECT iif(EXISTS (SELECT 1 FROM follow_up_checks UNION ALL SELECT 1 FROM programme_untallied), 0,
   (SELECT MIN(due_wall_ms) FROM follow_up_contacts WHERE due_wall_ms IS NOT NULL)) AS due`;
 
-export class FollowUpFeature implements Feature {
+export class ProgrammeFeature implements Feature {
   readonly rpc: FeatureRpc;
   readonly jobs: readonly Job[];
   readonly callLists: CallListSupplier;
-  readonly parts: FollowUpParts;
+  readonly parts: ProgrammeParts;
 
-  constructor(context: FeatureContext, services: FollowUpServices) {
-    const parts: FollowUpParts = {
+  constructor(context: FeatureContext, services: ProgrammeServices) {
+    const parts: ProgrammeParts = {
       ...context,
       ...services,
       contacts: new ContactStore(context),
@@ -44,11 +44,11 @@ export class FollowUpFeature implements Feature {
     this.parts = parts;
     this.callLists = supplyContacts(parts);
     this.rpc = {
-      public: serve(FOLLOW_UP_PAGE_CONTRACT, { followUpPage: (request) => serveLinkPage(parts, request) }),
-      calls: serve(FOLLOW_UP_CALL_CONTRACT, {
+      public: serve(PROGRAMME_PAGE_CONTRACT, { followUpPage: (request) => serveLinkPage(parts, request) }),
+      calls: serve(PROGRAMME_CALL_CONTRACT, {
         continueFollowUpCall: (request) => retryIfChanged(() => continueCall(parts, request)),
       }),
-      panel: serve(FOLLOW_UP_CONTRACT, {
+      panel: serve(PROGRAMME_CONTRACT, {
         ...questionnaireHandlers(parts),
         enrolPatients: enrolListed(parts),
         patientNames: async ({ refs }) => {

@@ -4,8 +4,8 @@ import type { Statement } from '#cluster/store/store-port.js';
 import type { Enrolment } from './model/decide-enrolments.js';
 import { isClinical } from './model/plan.js';
 import { contactHoursAt, windowsOf } from './model/schedule.js';
-import type { FollowUpParts } from './parts.js';
-import type { FollowUpSettings, Plan } from './schemas.js';
+import type { ProgrammeParts } from './parts.js';
+import type { ProgrammeSettings, Plan } from './schemas.js';
 
 export const REVISED = `SELECT p.id AS planId, v.id AS versionId, content, wall_ms AS approvedWallMs
   FROM follow_up_plans p JOIN follow_up_versions v ON v.id = version_id WHERE version > 1`;
@@ -29,14 +29,14 @@ interface InForce {
 }
 
 /** The department of a satisfaction programme decides which departments an answer rates, so it stays. */
-export function planMove({ clock }: FollowUpParts, { id }: Enrolment, { plan }: InForce): readonly Statement[] {
+export function planMove({ clock }: ProgrammeParts, { id }: Enrolment, { plan }: InForce): readonly Statement[] {
   return isClinical(plan) ? [[MOVE, plan.department, nowOf(clock), id]] : [];
 }
 
 /** Replaces the questionnaires that open after the approval, which both sites derive alike. Safe to repeat. */
 export function planReschedule(
-  { clock, timeZone }: FollowUpParts,
-  settings: FollowUpSettings,
+  { clock, timeZone }: ProgrammeParts,
+  settings: ProgrammeSettings,
   { id, day }: Enrolment,
   { plan, approvedWallMs }: InForce,
 ): readonly Statement[] {

@@ -15,4 +15,4 @@ export {
   withdrawReports,
 } from './enrolment-views.js';
 export { approvePlan, endPlan, listPlans, readLacking, savePlan, setEnrolling, startPlan } from './plans.js';
-export { checkLinkTemplate, readFollowUpSettings, saveFollowUpSettings } from './settings.js';
+export { checkLinkTemplate, readProgrammeSettings, saveProgrammeSettings } from './settings.js';

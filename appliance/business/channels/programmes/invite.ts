@@ -13,16 +13,16 @@ import type { SmsDraft } from '../sms/model/sms-draft.js';
 import { planEnd, type Contact } from './contact-store.js';
 import type { FollowedPatient } from './followed-patients.js';
 import { hashLink, tokenOf } from './link-tokens.js';
-import { FOLLOW_UP_CHANNELS, type ContactProblem, type FollowUpChannel } from './model/codes.js';
+import { PROGRAMME_CHANNELS, type ContactProblem, type ProgrammeChannel } from './model/codes.js';
 import type { Overlap } from './model/decide-overlap.js';
 import { isClinical, stepsOf } from './model/plan.js';
 import { contactHoursAt, waitsForHoliday } from './model/schedule.js';
 import { planNurseTask, type TaskReason } from './nurse-tasks.js';
 import { closeAsDuplicate, readOverlap } from './overlaps.js';
 import { codeOf, draftInvitation, GREETING } from './patient-texts.js';
-import type { FollowUpParts } from './parts.js';
-import type { FollowUpSettings } from './schemas.js';
-import { readFollowUpSettings } from './settings.js';
+import type { ProgrammeParts } from './parts.js';
+import type { ProgrammeSettings } from './schemas.js';
+import { readProgrammeSettings } from './settings.js';
 
 interface Invitation {
   /** As it is stored once the invitation has been queued. */
@@ -58,7 +58,7 @@ const PROMOTED = `SELECT MAX(promoted_wall_ms) AS wallMs /* number | null */, ${
 const IS_REPLACED = 'SELECT 1 FROM his_removals WHERE ref IN (?, ?) AND person IS NOT NULL AND wall_ms >= ?';
 
 /** Passes the answers of a closed contact to the outbox, in which the contact's ID makes them unique. */
-async function file(parts: FollowUpParts, contact: Contact): Promise<Contact> {
+async function file(parts: ProgrammeParts, contact: Contact): Promise<Contact> {
   const { his, patients, store, clock } = parts;
   const { id, planId, version, plan, day, patientRef, enrolledWallMs, expiresWallMs } = contact;
   if (!isClinical(plan)) return { ...contact, dueWallMs: null };
@@ -85,8 +85,8 @@ async function file(parts: FollowUpParts, contact: Contact): Promise<Contact> {
 
 /** Returns undefined if the gateway, its template or the address of the links is missing. */
 async function findDraft(
-  parts: FollowUpParts,
-  settings: FollowUpSettings,
+  parts: ProgrammeParts,
+  settings: ProgrammeSettings,
   contact: Contact,
   { number, patient }: FollowedPatient,
 ): Promise<{ readonly draft: SmsDraft; readonly tokenHash: string } | undefined> {
@@ -103,7 +103,7 @@ async function findDraft(
 }
 
 /** Each channel gets a day, or its share of the time that is left. */
-function moveTo(contact: Contact, channel: FollowUpChannel, nowWallMs: number): Contact {
+function moveTo(contact: Contact, channel: ProgrammeChannel, nowWallMs: number): Contact {
   const steps = stepsOf(contact.plan);
   const step = steps.indexOf(channel) + 1;
   const later = steps.slice(step).filter(Boolean);
@@ -120,7 +120,7 @@ function moveTo(contact: Contact, channel: FollowUpChannel, nowWallMs: number): 
   };
 }
 
-const listChannelsLeft = ({ plan, step }: Contact): readonly FollowUpChannel[] =>
+const listChannelsLeft = ({ plan, step }: Contact): readonly ProgrammeChannel[] =>
   stepsOf(plan)
     .slice(step)
     .filter((one) => one !== undefined);
@@ -135,8 +135,8 @@ const postpone = (contact: Contact, untilWallMs: number): Contact => ({
  * call only for clinical questions. A link that was sent still works, because both sites derive the same one.
  */
 async function stopInviting(
-  parts: FollowUpParts,
-  settings: FollowUpSettings,
+  parts: ProgrammeParts,
+  settings: ProgrammeSettings,
   contact: Contact,
 ): Promise<Contact> {
   const patient = await parts.patients.findContacted(contact);
@@ -147,7 +147,7 @@ async function stopInviting(
   return {
     ...postpone(contact, Infinity),
     state: 'open',
-    step: FOLLOW_UP_CHANNELS.length,
+    step: PROGRAMME_CHANNELS.length,
     problem: 'restored',
     tokenHash: contact.tokenHash ?? sms?.tokenHash ?? null,
     ...(isClinical(contact.plan) && {
@@ -159,8 +159,8 @@ async function stopInviting(
 }
 
 async function decideInvitation(
-  parts: FollowUpParts,
-  settings: FollowUpSettings,
+  parts: ProgrammeParts,
+  settings: ProgrammeSettings,
   contact: Contact,
   { lostWallMs, confirmedRefs }: Doubts,
   { verdict, tried }: Overlap,
@@ -203,8 +203,8 @@ async function decideInvitation(
 }
 
 async function decide(
-  parts: FollowUpParts,
-  settings: FollowUpSettings,
+  parts: ProgrammeParts,
+  settings: ProgrammeSettings,
   contact: Contact,
   doubts: Doubts,
 ): Promise<Contact | Invitation> {
@@ -228,8 +228,8 @@ async function decide(
 
 /** Queues the invitations for which the contact limit has room. @returns The other contacts, postponed. */
 async function send(
-  parts: FollowUpParts,
-  settings: FollowUpSettings,
+  parts: ProgrammeParts,
+  settings: ProgrammeSettings,
   invitations: readonly Invitation[],
 ): Promise<readonly Contact[]> {
   const { sms, dialer, contacts, clock, timeZone } = parts;
@@ -270,7 +270,7 @@ async function send(
 }
 
 /** A patient who has been missed becomes a task, unless there is one already. So does a follow-up that Wardline has withheld. */
-async function findTask(parts: FollowUpParts, contact: Contact): Promise<TaskReason | undefined> {
+async function findTask(parts: ProgrammeParts, contact: Contact): Promise<TaskReason | undefined> {
   const { state, plan, problem, ticketId } = contact;
   if (state !== 'missed' || ticketId !== null) return undefined;
   if (isClinical(plan) && (problem === 'held' || problem === 'hisSilent')) return problem;
@@ -278,7 +278,7 @@ async function findTask(parts: FollowUpParts, contact: Contact): Promise<TaskRea
   return problem === 'noNumber' ? problem : 'unreached';
 }
 
-async function planSave(parts: FollowUpParts, contact: Contact): Promise<readonly Statement[]> {
+async function planSave(parts: ProgrammeParts, contact: Contact): Promise<readonly Statement[]> {
   const reason = await findTask(parts, contact);
   if (reason === undefined) return [parts.contacts.planSave(contact)];
   const { ticketId, statements } = await planNurseTask(parts, contact, reason);
@@ -289,7 +289,7 @@ async function planSave(parts: FollowUpParts, contact: Contact): Promise<readonl
  * @returns Whether any contact was due.
  * @throws STORE_REFUSED if the other node has handled one of them first.
  */
-export async function handleDueContacts(parts: FollowUpParts): Promise<boolean> {
+export async function handleDueContacts(parts: ProgrammeParts): Promise<boolean> {
   const { store, contacts, patients, clock } = parts;
   const due = await contacts.listDue(BATCH);
   if (due.length === 0 || !(await patients.load())) return false;
@@ -305,7 +305,7 @@ export async function handleDueContacts(parts: FollowUpParts): Promise<boolean> 
   }
   const deliveryIds = JSON.stringify(due.map(({ deliveryId }) => deliveryId));
   const [settings, unsent, restoredWallMs, [promoted]] = await Promise.all([
-    readFollowUpSettings(parts),
+    readProgrammeSettings(parts),
     store.read([UNSENT, deliveryIds, deliveryIds]),
     parts.his.outreach.readRestoredWallMs(),
     store.read([PROMOTED]),

@@ -17,7 +17,7 @@ import { readHospitalName } from '../../base/number-plan-source.js';
 import { retryIfChanged } from '../../base/retry-if-changed.js';
 import { hashLink } from './link-tokens.js';
 import { PAGE_TEXTS, shortName } from './patient-texts.js';
-import type { FollowUpParts } from './parts.js';
+import type { ProgrammeParts } from './parts.js';
 
 type Language = Respondent['language'];
 
@@ -95,7 +95,7 @@ function questionPage(asked: Question, { secret, language }: Respondent, notice:
 const digitsOf = (date: string): string => (findDate(date) ?? date.normalize('NFKC')).replaceAll(/\D/g, '');
 
 async function visit(
-  parts: FollowUpParts,
+  parts: ProgrammeParts,
   token: string,
   form: URLSearchParams,
   respondent: Respondent,
@@ -130,7 +130,7 @@ async function visit(
 
 /** Never rejects. */
 export async function serveLinkPage(
-  parts: FollowUpParts,
+  parts: ProgrammeParts,
   request: Readonly<Record<'token' | 'body' | 'language', string>>,
 ): Promise<FormResponse> {
   const language = request.language.startsWith('en') ? 'en' : 'zh';

@@ -15,7 +15,7 @@ import type { Contact } from './contact-store.js';
 import { findConfidant, isRated } from './model/anonymity.js';
 import { isClinical } from './model/plan.js';
 import { CAUTION, LOW_SCORE, TASKS, TO_REVIEW, WITHHELD } from './model/ticket-texts.js';
-import type { FollowUpParts } from './parts.js';
+import type { ProgrammeParts } from './parts.js';
 
 export interface PlannedTask {
   readonly ticketId: string;
@@ -29,12 +29,12 @@ export type TaskReason = keyof typeof TASKS;
 const REDESCRIBE = `UPDATE tickets SET description = iif(description = ?4, ?1, NULL), changed_wall_ms = MAX(?2, changed_wall_ms + 1)
   WHERE ticket_id = ?3`;
 
-const headOf = ({ timeZone }: FollowUpParts, { plan, opensWallMs }: Contact): string =>
+const headOf = ({ timeZone }: ProgrammeParts, { plan, opensWallMs }: Contact): string =>
   `${plan.name} · ${dayOf(opensWallMs, timeZone)}`;
 
 /** @param showsOpinion The ticket has something that the patient has said about the service. */
 async function planTicket(
-  parts: FollowUpParts,
+  parts: ProgrammeParts,
   contact: Contact,
   ticket: Pick<NewTicket, 'ticketId' | 'type' | 'priority' | 'subject' | 'description'>,
   showsOpinion: boolean,
@@ -63,7 +63,7 @@ async function planTicket(
 }
 
 export async function planNurseTask(
-  parts: FollowUpParts,
+  parts: ProgrammeParts,
   contact: Contact,
   reason: TaskReason,
   note = '',
@@ -87,7 +87,7 @@ export async function planNurseTask(
 }
 
 /** An emergency goes to the responsible department, so that of a satisfaction programme leaves out the other answers. */
-function describe(parts: FollowUpParts, contact: Contact, { lines, level: total }: Progress): string {
+function describe(parts: ProgrammeParts, contact: Contact, { lines, level: total }: Progress): string {
   const head = headOf(parts, contact);
   const answers = lines
     .filter(({ level }) => isClinical(contact.plan) || total !== 'emergency' || level === total)
@@ -105,7 +105,7 @@ const countFlags = ({ answers }: Contact): number =>
  * @param before The contact without the latest answer.
  */
 export async function planEscalation(
-  parts: FollowUpParts,
+  parts: ProgrammeParts,
   before: Contact,
   contact: Contact,
   { channel, language }: Respondent,

@@ -9,7 +9,7 @@ import type { ContactStore } from './contact-store.js';
 import type { FollowedPatients } from './followed-patients.js';
 
 /** The other features that plans use. */
-export interface FollowUpServices {
+export interface ProgrammeServices {
   readonly his: PatientAccess;
   readonly sms: SmsFeature;
   readonly dialer: DialerFeature;
@@ -20,7 +20,7 @@ export interface FollowUpServices {
 }
 
 /** What the modules of this feature share in the business process. */
-export interface FollowUpParts extends FeatureContext, FollowUpServices {
+export interface ProgrammeParts extends FeatureContext, ProgrammeServices {
   readonly contacts: ContactStore;
   readonly patients: FollowedPatients;
 }

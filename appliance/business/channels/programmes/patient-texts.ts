@@ -1,7 +1,7 @@
 /** What patients read and hear. No text names the plan, the department or a diagnosis. */
 import { draftSms, type SmsDraft } from '../sms/model/sms-draft.js';
 import { isClinical } from './model/plan.js';
-import type { FollowUpSettings, Plan } from './schemas.js';
+import type { ProgrammeSettings, Plan } from './schemas.js';
 
 export const GREETING = '您好，这里是医院的随访电话。';
 
@@ -18,7 +18,7 @@ export const codeOf = (token: string): string => token.replaceAll(/[-_]/g, '').s
 
 /** Returns undefined if the links have no address. */
 export function draftInvitation(
-  { publicUrl, templateId }: FollowUpSettings,
+  { publicUrl, templateId }: ProgrammeSettings,
   plan: Pick<Plan, 'purpose'>,
   { number, name: fullName }: { readonly number: string; readonly name: string | undefined },
   token: string,

@@ -24,9 +24,9 @@ import { continueSeries } from './model/versions.js';
 import { manages, PLAN_MANAGERS, RESULT_READERS } from './model/roles.js';
 import { findRepeatedRule, isSurvey, isSurveyId, sendsLinks } from './model/survey.js';
 import { draftInvitation } from './patient-texts.js';
-import { readFollowUpSettings } from './settings.js';
+import { readProgrammeSettings } from './settings.js';
 import type { EditedPlan, Plan, PlanView } from './schemas.js';
-import { followUpHints } from './model/hints.js';
+import { programmeHints } from './model/hints.js';
 
 /** `authors` is a JSON array of the accounts that have saved the draft since the last approval. */
 type PlanRow = ResultRow<typeof PLANS>;
@@ -113,7 +113,7 @@ async function checkRules(context: ServiceContext, id: string, { rules }: Plan):
   const surveys = await listSurveys(context, await surveySettings.read(context), 'read');
   const others = surveys.flatMap((one) => (one.id !== id && one.isRunning ? (one.plan.rules ?? []) : []));
   const at = rules.findIndex((rule) => others.some((other) => findRepeatedRule([other, rule]) >= 0));
-  if (at >= 0) throw badField(`rules.${String(at)}.departmentId`, 'is used twice', followUpHints.oneRule.en);
+  if (at >= 0) throw badField(`rules.${String(at)}.departmentId`, 'is used twice', programmeHints.oneRule.en);
 }
 
 /** Lists what the site lacks for any plan of this purpose. */
@@ -122,7 +122,7 @@ export async function readLacking(context: ServiceContext, plan: Pick<Plan, 'pur
     canHisSupply(context, 'followUp'),
     canHisFindById(context),
     readSmsObstacles(context),
-    readFollowUpSettings(context),
+    readProgrammeSettings(context),
   ]);
   const { hospital, trunks } = context.directory();
   // Without an address, a placeholder still shows whether SMS is enabled.
@@ -172,13 +172,13 @@ async function checkAnonymity(context: ServiceContext, plan: Plan): Promise<void
     // Under a rule for all departments, `routeLowScore` keeps each department's own scores from it.
     const named = (plan.rules ?? []).flatMap((rule) => (rule.percent > 0 ? (rule.departmentId ?? []) : []));
     if (!named.includes(plan.lowScoreDepartment ?? '')) return;
-    throw badField('lowScoreDepartment', 'is rated by this programme', followUpHints.ratedByRule.en);
+    throw badField('lowScoreDepartment', 'is rated by this programme', programmeHints.ratedByRule.en);
   }
   const map = await readClinicMap(context);
   if (isRated(map, plan, plan.lowScoreDepartment ?? plan.department))
-    throw badField('lowScoreDepartment', 'is rated by this programme', followUpHints.unratedDepartment.en);
+    throw badField('lowScoreDepartment', 'is rated by this programme', programmeHints.unratedDepartment.en);
   if (plan.channels.includes('agent') && isRated(map, plan, plan.department))
-    throw badField('channels', 'would have the rated department ask', followUpHints.unratedCallers.en);
+    throw badField('channels', 'would have the rated department ask', programmeHints.unratedCallers.en);
 }
 
 /** Returns the version in force, or else the draft. @throws PANEL_NOT_FOUND */
@@ -239,26 +239,26 @@ export async function savePlan(
   id: string,
   { revision, corrections: claimed = [], ...plan }: EditedPlan,
 ): Promise<void> {
-  if (isSurvey(plan) !== isSurveyId(id)) throw badField('trigger', 'does not fit the ID', followUpHints.wholeHospital.en);
+  if (isSurvey(plan) !== isSurveyId(id)) throw badField('trigger', 'does not fit the ID', programmeHints.wholeHospital.en);
   const named = isSurvey(plan) ? (plan.rules ?? []).flatMap((rule) => rule.departmentId ?? []) : [plan.department];
   for (const department of named) checkKnownDepartment(context.directory(), department);
   if (!manages(actor, plan.department))
     throw badField('department', 'is not valid', requestHints.ownDepartment.en);
   const problem = findPlanProblem(plan);
   if (problem !== undefined)
-    throw badField(problem.path, 'is not valid', { ...followUpHints, ...questionHints }[problem.hint].en);
+    throw badField(problem.path, 'is not valid', { ...programmeHints, ...questionHints }[problem.hint].en);
   const { departments } = context.directory();
   const namesLowScores = isSurvey(plan) ? plan.lowScoreDepartment !== undefined : !isClinical(plan);
   if (namesLowScores && !departments.some((one) => one.id === plan.lowScoreDepartment))
-    throw badField('lowScoreDepartment', 'is not valid', followUpHints.lowScores.en);
+    throw badField('lowScoreDepartment', 'is not valid', programmeHints.lowScores.en);
   await checkAnonymity(context, plan);
   await checkRules(context, id, plan);
   const linked = plan.questions.findIndex((question) => wordingOf(question).some((text) => hasLink(text)));
   if (linked >= 0 && !isClinical(plan))
-    throw badField(`questions.${String(linked)}.texts.zh`, 'contains a link', followUpHints.noLink.en);
+    throw badField(`questions.${String(linked)}.texts.zh`, 'contains a link', programmeHints.noLink.en);
   const { content = null } = revision > 0 ? await getRow(context, actor, id) : {};
   if (content !== null && isClinical(parsePlan(content)) !== isClinical(plan))
-    throw badField('purpose', 'cannot be changed', followUpHints.samePurpose.en);
+    throw badField('purpose', 'cannot be changed', programmeHints.samePurpose.en);
   const { series, corrections } = continueSeries(
     content === null ? { questions: [] } : parsePlan(content),
     plan,
@@ -329,7 +329,7 @@ export async function approvePlan(
   if (!actor.departments.includes(draft.department))
     throw badField('department', 'is not a department of the clinician', requestHints.ownDepartment.en);
   if (row.authors === '[]')
-    throw badField('revision', 'the draft has no known author', followUpHints.secondEditor.en);
+    throw badField('revision', 'the draft has no known author', programmeHints.secondEditor.en);
   return putInForce(context, actor, row, (obstacle) => obstacle === null);
 }
 
@@ -347,11 +347,11 @@ export async function startPlan(
   if (row.revision !== revision) throw requestErrors.PANEL_CONFLICT({ what: 'the plan' });
   const draft = parsePlan(row.draft);
   if (needsClinician(draft))
-    throw badField('questions', 'are clinical, or not those of a template', followUpHints.approveFirst.en);
+    throw badField('questions', 'are clinical, or not those of a template', programmeHints.approveFirst.en);
   if (!manages(actor, draft.department))
     throw badField('department', 'is not valid', requestHints.ownDepartment.en);
   if (!isSurvey(draft) && lacksClinics(await readClinicMap(context), outreachOf(draft)))
-    throw badField('department', 'lacks the clinics', followUpHints.lacksClinics.en);
+    throw badField('department', 'lacks the clinics', programmeHints.lacksClinics.en);
   return putInForce(context, actor, row, (obstacle) => {
     if (obstacle === null) return true;
     throw badField(
@@ -373,7 +373,7 @@ export async function setEnrolling(
   isEnrolling: boolean,
 ): Promise<void> {
   const { content } = await getRow(context, actor, id);
-  if (content === null) throw badField('isEnrolling', 'the plan has no version', followUpHints.startFirst.en);
+  if (content === null) throw badField('isEnrolling', 'the plan has no version', programmeHints.startFirst.en);
   const obstacle = isEnrolling ? await findObstacle(context, parsePlan(content)) : null;
   if (obstacle !== null)
     throw badField('isEnrolling', 'the plan cannot be carried out', OBSTACLE_HINTS[obstacle].en);

@@ -1,4 +1,4 @@
-/** The requests and views of follow-up plans. */
+/** The requests and views of programmes. */
 import Type, { type Static } from 'typebox';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint } from '#cluster/base/text-table.js';
@@ -11,11 +11,11 @@ import {
   CONTACT_PROBLEMS,
   CONTACT_STATES,
   END_REASONS,
-  FOLLOW_UP_CHANNELS,
+  PROGRAMME_CHANNELS,
   PLAN_PURPOSES,
   PLAN_TRIGGERS,
 } from './model/codes.js';
-import { followUpHints } from './model/hints.js';
+import { programmeHints } from './model/hints.js';
 
 export * from './after-contact/schemas.js';
 export * from './results/schemas.js';
@@ -39,25 +39,25 @@ const SurveyRule = Type.Object(
 
 const PlanFields = Type.Object(
   {
-    name: filled(60, followUpHints.name60.en),
+    name: filled(60, programmeHints.name60.en),
     /** Default: `clinical`. */
     purpose: Type.Optional(Type.Enum(PLAN_PURPOSES, { description: requestHints.listedValue.en })),
     /** Its nurses get the tickets and the calls. It is empty in a template, and in a survey after a call or chat. */
     department: text(64, requestHints.listedValue.en, 0),
     /** Gets the tickets that show a patient's rating. A survey defaults to the complaints office, and other satisfaction programmes must name it. */
-    lowScoreDepartment: Type.Optional(text(64, followUpHints.lowScores.en)),
+    lowScoreDepartment: Type.Optional(text(64, programmeHints.lowScores.en)),
     trigger: Type.Enum(PLAN_TRIGGERS, { description: requestHints.listedValue.en }),
     /** The calls and chats that a survey follows. */
     rules: Type.Optional(Type.Array(SurveyRule, { maxItems: 200, description: requestHints.values.en })),
     /** Codes or names. An encounter must match one of each list that is not empty. */
-    hisDepartments: Type.Array(filled(64, followUpHints.hisCodeOrName.en), {
+    hisDepartments: Type.Array(filled(64, programmeHints.hisCodeOrName.en), {
       maxItems: 100,
       description: requestHints.values.en,
     }),
     diagnoses: Type.Array(
       Type.String({
         pattern: '^[A-Za-z0-9][A-Za-z0-9.+*-]{0,19}$',
-        description: followUpHints.diagnosisCode.en,
+        description: programmeHints.diagnosisCode.en,
       }),
       { maxItems: 100, description: requestHints.values.en },
     ),
@@ -69,15 +69,15 @@ const PlanFields = Type.Object(
     days: Type.Array(count(0, 365), {
       maxItems: 12,
       uniqueItems: true,
-      description: followUpHints.days.en,
+      description: programmeHints.days.en,
     }),
     /** Repeats the questionnaire at this interval until the enrolment is ended. */
     everyDays: Type.Optional(count(7, 365)),
     validDays: count(1, 30),
     /** In the order in which they are tried. */
-    channels: Type.Array(Type.Enum(FOLLOW_UP_CHANNELS, { description: requestHints.listedValue.en }), {
+    channels: Type.Array(Type.Enum(PROGRAMME_CHANNELS, { description: requestHints.listedValue.en }), {
       uniqueItems: true,
-      description: followUpHints.atLeastOneChannel.en,
+      description: programmeHints.atLeastOneChannel.en,
     }),
     /** A patient who has answered nothing in the end becomes a task. */
     reportsUnreached: Type.Optional(flag),
@@ -97,7 +97,7 @@ export type Plan = Static<typeof Plan>;
 
 export const PlanRevision = Type.Integer({
   minimum: 0,
-  description: followUpHints.planRevision.en,
+  description: programmeHints.planRevision.en,
 });
 
 export const EditedPlan = frozen(Type.Object({ ...PlanFields.properties, revision: PlanRevision }, strict));
@@ -128,14 +128,14 @@ export const PlanView = frozen(
 );
 export type PlanView = Static<typeof PlanView>;
 
-export const FollowUpSettings = Type.Object(
+export const ProgrammeSettings = Type.Object(
   {
     /** Without it, no links are sent. */
     publicUrl: Type.Optional(
       Type.String({
         pattern: '^https?://[^\\s?#@]+$',
         maxLength: 200,
-        description: followUpHints.publicUrl.en,
+        description: programmeHints.publicUrl.en,
       }),
     ),
     templateId: Type.Optional(text(64, requestHints.existingTemplate.en)),
@@ -144,19 +144,19 @@ export const FollowUpSettings = Type.Object(
   },
   strict,
 );
-export type FollowUpSettings = Static<typeof FollowUpSettings>;
+export type ProgrammeSettings = Static<typeof ProgrammeSettings>;
 
 export const EnrolmentFilter = Type.Object(
   {
     planId: Type.Optional(text(64, requestHints.listedValue.en)),
-    patientId: Type.Optional(text(64, followUpHints.patientId.en)),
+    patientId: Type.Optional(text(64, programmeHints.patientId.en)),
   },
   strict,
 );
 export type EnrolmentFilter = Static<typeof EnrolmentFilter>;
 
 export const ListedPatient = Type.Object(
-  { patientId: filled(64, followUpHints.patientId.en), name: filled(64, followUpHints.patientName.en) },
+  { patientId: filled(64, programmeHints.patientId.en), name: filled(64, programmeHints.patientName.en) },
   strict,
 );
 export type ListedPatient = Static<typeof ListedPatient>;
@@ -184,7 +184,7 @@ export const ContactView = frozen(
     day: Type.Integer(),
     opensWallMs: Type.Number(),
     state: contactState,
-    channel: nullable(Type.Enum(FOLLOW_UP_CHANNELS)),
+    channel: nullable(Type.Enum(PROGRAMME_CHANNELS)),
     problem: nullable(Type.Enum(CONTACT_PROBLEMS)),
     score: Type.Integer(),
     level,

@@ -8,9 +8,9 @@ import type { DataContext } from '../../base/context.js';
 import { defineSettings, type SettingsEdit } from '../../base/settings.js';
 import { readSmsSettings } from '../sms/index.js';
 import { PROVIDERS } from '../sms/model/providers.js';
-import { followUpHints } from './model/hints.js';
+import { programmeHints } from './model/hints.js';
 import { contactHoursAt } from './model/schedule.js';
-import type { FollowUpSettings } from './schemas.js';
+import type { ProgrammeSettings } from './schemas.js';
 
 const VARIABLES = ['name', 'link', 'token', 'code', 'text'];
 
@@ -18,19 +18,19 @@ const VARIABLES = ['name', 'link', 'token', 'code', 'text'];
 const BRING_FORWARD = `UPDATE follow_up_contacts SET revision = revision + 1, changed_wall_ms = ?1, due_wall_ms = MAX(?1, opens_wall_ms + ?2)
   WHERE due_wall_ms > MAX(?1, opens_wall_ms + ?2) AND (state = 'scheduled' OR due_wall_ms = ?3)`;
 
-const { readLatest, save } = defineSettings<FollowUpSettings>({
+const { readLatest, save } = defineSettings<ProgrammeSettings>({
   kind: 'follow-up',
   initial: { fromHour: 9, toHour: 20 },
   findProblems: ({ fromHour, toHour }) =>
     fromHour < toHour ? [] : [{ path: 'toHour', problem: 'is too early', fix: requestHints.hourOrder.en }],
 });
 
-export const readFollowUpSettings = readLatest;
+export const readProgrammeSettings = readLatest;
 
 /** Wider hours also apply to the invitations that are waiting. @returns The new version. */
-export async function saveFollowUpSettings(
+export async function saveProgrammeSettings(
   context: DataContext,
-  edit: SettingsEdit<FollowUpSettings>,
+  edit: SettingsEdit<ProgrammeSettings>,
 ): Promise<number> {
   const before = await readLatest(context);
   const version = await save(context, edit);
@@ -45,17 +45,17 @@ export async function saveFollowUpSettings(
 /** @throws PANEL_BAD_REQUEST if the links could not be sent with this template. */
 export async function checkLinkTemplate(
   context: DataContext,
-  { publicUrl, templateId }: FollowUpSettings,
+  { publicUrl, templateId }: ProgrammeSettings,
 ): Promise<void> {
   if (publicUrl === undefined) return;
   const { isEnabled, gateway, templates } = (await readSmsSettings(context)).settings;
   const { text = '', providerId } = templates.find(({ id }) => id === templateId) ?? {};
   const hasAddress = /\/f\/\{(?:code|token)\}/.test(text);
   if (isEnabled && PROVIDERS[gateway.kind].needsTemplates && (!hasAddress || providerId === undefined))
-    throw badField('templateId', 'is missing or invalid', followUpHints.approvedLink.en);
+    throw badField('templateId', 'is missing or invalid', programmeHints.approvedLink.en);
   const isUsable =
     (hasAddress || /\{(?:link|token|text)\}/.test(text)) &&
     listVariables(text).every((name) => VARIABLES.includes(name));
   if (templateId !== undefined && !isUsable)
-    throw badField('templateId', 'is missing or invalid', followUpHints.linkTemplate.en);
+    throw badField('templateId', 'is missing or invalid', programmeHints.linkTemplate.en);
 }

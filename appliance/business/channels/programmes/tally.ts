@@ -13,7 +13,7 @@ import { listInherited, planInheritedVersion } from './after-contact/surveys.js'
 import type { Contact } from './contact-store.js';
 import { SURVEY_PREFIX } from './model/survey.js';
 import { seriesOf, type Version } from './model/versions.js';
-import type { FollowUpParts } from './parts.js';
+import type { ProgrammeParts } from './parts.js';
 
 const BATCH = 100;
 /** `?1` says whether contacts can be counted, which needs the patient index. */
@@ -75,7 +75,7 @@ function planFigures(
 }
 
 async function planContact(
-  { his, patients }: FollowUpParts,
+  { his, patients }: ProgrammeParts,
   contact: Contact,
 ): Promise<readonly Statement[]> {
   const { id, revision, planId, plan, answers, opensWallMs } = contact;
@@ -89,7 +89,7 @@ async function planContact(
   );
 }
 
-async function planResponses(parts: FollowUpParts, ids: string): Promise<readonly Statement[]> {
+async function planResponses(parts: ProgrammeParts, ids: string): Promise<readonly Statement[]> {
   const rows = await parts.store.read([RESPONSES, ids]);
   const unrecorded = new Set(rows.flatMap(({ surveyId, content }) => (content === null ? surveyId : [])));
   const surveys = unrecorded.size === 0 ? [] : listInherited(await surveySettings.read(parts));
@@ -119,7 +119,7 @@ async function planResponses(parts: FollowUpParts, ids: string): Promise<readonl
 }
 
 /** Handles one batch. Safe to run on both nodes at once. @returns Whether there was one. */
-export async function tallyAnswers(parts: FollowUpParts, hasIndex: boolean): Promise<boolean> {
+export async function tallyAnswers(parts: ProgrammeParts, hasIndex: boolean): Promise<boolean> {
   const queued = await parts.store.read([UNTALLIED, Number(hasIndex)]);
   if (queued.length === 0) return false;
   const ids = JSON.stringify(queued.map(({ id }) => id));

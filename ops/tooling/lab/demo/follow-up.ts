@@ -2,8 +2,8 @@
 import { readChatSettings } from '#appliance/business/channels/chat/index.js';
 import {
   approvePlan,
-  readFollowUpSettings,
-  saveFollowUpSettings,
+  readProgrammeSettings,
+  saveProgrammeSettings,
   savePlan,
 } from '#appliance/business/channels/programmes/index.js';
 import { EXAMPLE_PLANS } from '#appliance/business/channels/programmes/model/examples.js';
@@ -132,14 +132,14 @@ async function addHistory(context: DemoContext): Promise<void> {
 export async function prepareProgrammes(context: DemoContext): Promise<void> {
   const { publicUrl } = (await readChatSettings(context)).settings;
   const template = (await readSmsSettings(context)).settings.templates.find(({ id }) => id === 'follow-up');
-  await saveFollowUpSettings(context, {
+  await saveProgrammeSettings(context, {
     settings: {
       ...(publicUrl && { publicUrl }),
       ...(template && { templateId: template.id }),
       fromHour: 0,
       toHour: 24,
     },
-    version: (await readFollowUpSettings(context)).version,
+    version: (await readProgrammeSettings(context)).version,
     by: 'demo',
   });
   const allClinics = context.directory().departments.flatMap(({ id }) => (id === 'appointments' ? id : []));

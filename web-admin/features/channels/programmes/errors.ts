@@ -1,7 +1,7 @@
-/** Error catalogue of follow-up plans. */
+/** Error catalogue of programmes. */
 import { defineErrors } from '#cluster/base/errors.js';
 
-export const followUpErrors = defineErrors({
+export const programmeErrors = defineErrors({
   FOLLOW_UP_OWN_PLAN: {
     message: 'you have edited this draft, so you cannot approve it',
     action: "Ask another clinician of the plan's department to approve it.",

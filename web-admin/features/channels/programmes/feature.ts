@@ -1,6 +1,6 @@
 import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { followUpErrors } from './errors.js';
+import { programmeErrors } from './errors.js';
 import { resultRoutes } from './result-routes.js';
 import { routes } from './routes.js';
 import { surveyRoutes } from './survey-routes.js';
@@ -34,5 +34,5 @@ export const programmes = defineFeature(NEEDS, {
       outcomes: 'SELECT 1 FROM follow_up_enrolments',
     },
   }),
-  errors: [followUpErrors],
+  errors: [programmeErrors],
 });

@@ -2,7 +2,7 @@
 import type { ServiceContext } from '#appliance/business/base/context.js';
 import type { Actor } from '#appliance/business/base/model/actor.js';
 import { enrolPatients } from '#appliance/business/channels/programmes/index.js';
-import { followUpHints } from '#appliance/business/channels/programmes/model/hints.js';
+import { programmeHints } from '#appliance/business/channels/programmes/model/hints.js';
 import { ListedPatient } from '#appliance/business/channels/programmes/schemas.js';
 import { LIST_SKIPS } from '#cluster/contracts/programmes.js';
 import { runImport, type ImportCall } from '#web-admin/http/run-import.js';
@@ -34,8 +34,8 @@ export function importPatients(
         const verdict = seen.has(patientId) ? 'repeatedPatient' : (verdicts[at] ?? 'unknown');
         seen.add(patientId);
         if (verdict === 'add') return verdict;
-        if (LIST_SKIPS.some((one) => one === verdict)) return { skipped: followUpHints[verdict] };
-        report(line, 'patientId', followUpHints[verdict].en);
+        if (LIST_SKIPS.some((one) => one === verdict)) return { skipped: programmeHints[verdict] };
+        report(line, 'patientId', programmeHints[verdict].en);
         return 'add';
       });
     },

@@ -92,7 +92,7 @@ export const messages = {
     en: 'Give the nurses a task for each patient who was not reached',
     zh: '未联系上的患者生成护士任务',
   },
-  'followUpTrigger.contact': { en: 'A call or chat', zh: '通话或咨询' },
+  'programmeTrigger.contact': { en: 'A call or chat', zh: '通话或咨询' },
   'programme.following': { en: '{count} enrolled', zh: '随访中 {count} 人' },
   'programme.unreached': { en: '{count} not reached', zh: '{count} 人未联系上' },
   'programme.min': { en: 'Lowest', zh: '最小' },
@@ -212,222 +212,222 @@ export const messages = {
   'rated.doctor': { en: 'Doctor', zh: '医生' },
   'rated.agent': { en: 'Agent', zh: '坐席' },
 
-  'followUp.patients': { en: 'Patients', zh: '随访患者' },
-  'followUp.plan': { en: 'Programme', zh: '计划' },
-  'followUp.days': { en: 'Contact days', zh: '第几天联系' },
-  'followUp.daysHelp': {
+  'programme.patients': { en: 'Patients', zh: '随访患者' },
+  'programme.plan': { en: 'Programme', zh: '计划' },
+  'programme.days': { en: 'Contact days', zh: '第几天联系' },
+  'programme.daysHelp': {
     en: 'The day of the discharge, visit or enrolment is day 0.',
     zh: '出院、就诊或加入计划当天为第 0 天。',
   },
-  'followUp.day': { en: 'Day {day}', zh: '第 {day} 天' },
-  'followUp.validDays': { en: 'Days to answer', zh: '每次问卷有效天数' },
-  'followUp.channels': { en: 'Channels, tried in this order', zh: '按此顺序依次尝试' },
-  'followUp.department': { en: 'Responsible department', zh: '负责科室' },
-  'followUp.departmentHelp': {
+  'programme.day': { en: 'Day {day}', zh: '第 {day} 天' },
+  'programme.validDays': { en: 'Days to answer', zh: '每次问卷有效天数' },
+  'programme.channels': { en: 'Channels, tried in this order', zh: '按此顺序依次尝试' },
+  'programme.department': { en: 'Responsible department', zh: '负责科室' },
+  'programme.departmentHelp': {
     en: 'The programme reaches the patients of its clinics, and its nurses get the calls and the tasks.',
     zh: '联系该科室名下的患者；人工电话和任务由其处理。',
   },
-  'followUp.trigger': { en: 'Starts with', zh: '何时加入' },
-  'followUp.hisDepartments': { en: 'HIS departments (codes or names)', zh: 'HIS 科室（代码或名称）' },
-  'followUp.diagnoses': { en: 'Diagnosis codes (or their beginning)', zh: '诊断编码（前缀）' },
-  'followUp.criteriaHelp': { en: 'If both are given, both must match.', zh: '两项都填写时，须同时满足。' },
-  'followUp.worryingScore': { en: 'Worrying from a total of', zh: '总分达到此值视为异常' },
-  'followUp.question': { en: 'Question {number}', zh: '第 {number} 题' },
-  'followUp.inChinese': { en: 'Chinese', zh: '中文' },
-  'followUp.inEnglish': { en: 'English (optional)', zh: '英文（可不填）' },
-  'followUp.addQuestion': { en: 'Add a question', zh: '添加题目' },
-  'followUp.addOption': { en: 'Add an option', zh: '添加选项' },
-  'followUp.moveUp': { en: 'Move up', zh: '上移' },
-  'followUp.option': { en: 'Option', zh: '选项' },
-  'followUp.score': { en: 'Score', zh: '分值' },
-  'followUp.level': { en: 'Level', zh: '级别' },
-  'followUp.then': { en: 'Then', zh: '跳转' },
-  'followUp.nextQuestion': { en: 'Next', zh: '下一题' },
-  'followUp.end': { en: 'End', zh: '结束问卷' },
-  'followUp.freeText': {
+  'programme.trigger': { en: 'Starts with', zh: '何时加入' },
+  'programme.hisDepartments': { en: 'HIS departments (codes or names)', zh: 'HIS 科室（代码或名称）' },
+  'programme.diagnoses': { en: 'Diagnosis codes (or their beginning)', zh: '诊断编码（前缀）' },
+  'programme.criteriaHelp': { en: 'If both are given, both must match.', zh: '两项都填写时，须同时满足。' },
+  'programme.worryingScore': { en: 'Worrying from a total of', zh: '总分达到此值视为异常' },
+  'programme.question': { en: 'Question {number}', zh: '第 {number} 题' },
+  'programme.inChinese': { en: 'Chinese', zh: '中文' },
+  'programme.inEnglish': { en: 'English (optional)', zh: '英文（可不填）' },
+  'programme.addQuestion': { en: 'Add a question', zh: '添加题目' },
+  'programme.addOption': { en: 'Add an option', zh: '添加选项' },
+  'programme.moveUp': { en: 'Move up', zh: '上移' },
+  'programme.option': { en: 'Option', zh: '选项' },
+  'programme.score': { en: 'Score', zh: '分值' },
+  'programme.level': { en: 'Level', zh: '级别' },
+  'programme.then': { en: 'Then', zh: '跳转' },
+  'programme.nextQuestion': { en: 'Next', zh: '下一题' },
+  'programme.endOfQuestionnaire': { en: 'End', zh: '结束问卷' },
+  'programme.freeText': {
     en: 'A remark that reports a complaint becomes a task.',
     zh: '留言中写明不适即生成护士任务。',
   },
-  'followUp.review': { en: 'Review', zh: '查看' },
-  'followUp.approve': { en: 'Approve', zh: '审核通过' },
-  'followUp.approveHelp': {
+  'programme.review': { en: 'Review', zh: '查看' },
+  'programme.approve': { en: 'Approve', zh: '审核通过' },
+  'programme.approveHelp': {
     en: 'The next questionnaire of every patient uses this version. Its limits also judge those that have been started.',
     zh: '审核后，所有患者的下一份问卷都使用此版本；已开始作答的问卷也按新的阈值判断。',
   },
-  'followUp.needsApproval': { en: "Needs a clinician's approval", zh: '须经医师审核' },
-  'followUp.approved': {
+  'programme.needsApproval': { en: "Needs a clinician's approval", zh: '须经医师审核' },
+  'programme.approved': {
     en: 'Version {version}, put in force by {name} on {date}',
     zh: '第 {version} 版，{name} 于 {date} 启用',
   },
-  'followUp.enrolling': { en: 'Enrolling', zh: '接收患者' },
-  'followUp.allPlans': { en: 'All programmes', zh: '全部计划' },
-  'followUp.patientId': { en: 'Patient ID', zh: '患者编号' },
-  'followUp.noPatients': {
+  'programme.enrolling': { en: 'Enrolling', zh: '接收患者' },
+  'programme.allPlans': { en: 'All programmes', zh: '全部计划' },
+  'programme.patientId': { en: 'Patient ID', zh: '患者编号' },
+  'programme.noPatients': {
     en: 'No patients. Those of a satisfaction programme are not listed, so that their answers stay anonymous.',
     zh: '暂无随访患者。为保证匿名，满意度调查的患者不在此列出。',
   },
-  'followUp.latest': {
+  'programme.latest': {
     en: 'The latest 200 are shown. Find an earlier one by patient ID.',
     zh: '最多显示最近 200 人；更早的请按患者编号查找。',
   },
-  'followUp.anchorDay': { en: 'Day 0', zh: '起算日期' },
-  'followUp.questionnaires': { en: 'Questionnaires', zh: '问卷' },
-  'followUp.noQuestionnaires': {
+  'programme.anchorDay': { en: 'Day 0', zh: '起算日期' },
+  'programme.questionnaires': { en: 'Questionnaires', zh: '问卷' },
+  'programme.noQuestionnaires': {
     en: 'The plan ended before any questionnaire.',
     zh: '随访结束前未安排问卷。',
   },
-  'followUp.total': { en: 'Score {score}', zh: '总分 {score}' },
-  'followUp.ticket': { en: 'Open the ticket', zh: '查看工单' },
-  'followUp.written': { en: 'Written to the HIS', zh: '已回写 HIS' },
-  'followUp.writing': { en: 'Being written to the HIS', zh: '正在回写 HIS' },
-  'followUp.unwritten': {
+  'programme.total': { en: 'Score {score}', zh: '总分 {score}' },
+  'programme.ticket': { en: 'Open the ticket', zh: '查看工单' },
+  'programme.written': { en: 'Written to the HIS', zh: '已回写 HIS' },
+  'programme.writing': { en: 'Being written to the HIS', zh: '正在回写 HIS' },
+  'programme.unwritten': {
     en: "Not in the HIS: ask an operator to check the interface's outbox",
     zh: '未回写 HIS：请运维人员查看接口的回写队列',
   },
-  'followUp.stop': { en: 'End the follow-up', zh: '终止随访' },
-  'followUp.stopSure': {
+  'programme.stop': { en: 'End the follow-up', zh: '终止随访' },
+  'programme.stopSure': {
     en: "End this patient's follow-up?",
     zh: '终止该患者的本次随访？',
   },
-  'followUp.template': { en: 'SMS template', zh: '短信模板' },
-  'followUp.builtInText': { en: 'Built-in text', zh: '内置文本' },
-  'followUp.fromHour': { en: 'Contact from (hour)', zh: '联系开始时间（时）' },
-  'followUp.toHour': { en: 'Contact until (hour)', zh: '联系结束时间（时）' },
-  'followUp.saved': {
+  'programme.template': { en: 'SMS template', zh: '短信模板' },
+  'programme.builtInText': { en: 'Built-in text', zh: '内置文本' },
+  'programme.fromHour': { en: 'Contact from (hour)', zh: '联系开始时间（时）' },
+  'programme.toHour': { en: 'Contact until (hour)', zh: '联系结束时间（时）' },
+  'programme.saved': {
     en: 'Saved. It applies to questionnaires from now on.',
     zh: '已保存，对此后发送的问卷生效。',
   },
-  'followUp.proof': {
+  'programme.proof': {
     en: 'Date of birth (8 digits), or the last 6 characters of the ID number',
     zh: '出生日期（8 位）或身份证号后 6 位',
   },
-  'followUp.proofHelp': {
+  'programme.proofHelp': {
     en: 'A family may share this number. Mention no stay, department or illness before this check.',
     zh: '家人可能共用此号码。核实之前，请勿提及住院、科室或病情。',
   },
-  'followUp.twin': {
+  'programme.twin': {
     en: 'Another patient with this number has the same date of birth. Ask for the full name too.',
     zh: '此号码下另有一位出生日期相同的患者，请同时核对全名。',
   },
-  'followUp.verify': { en: 'Verify', zh: '核实' },
-  'followUp.mismatch': { en: 'This does not match the patient.', zh: '与患者信息不符。' },
-  'followUp.submit': { en: 'Save the answer', zh: '提交答复' },
-  'followUp.declineSure': {
+  'programme.verify': { en: 'Verify', zh: '核实' },
+  'programme.mismatch': { en: 'This does not match the patient.', zh: '与患者信息不符。' },
+  'programme.submit': { en: 'Save the answer', zh: '提交答复' },
+  'programme.declineSure': {
     en: 'End this plan for the patient, and never enrol the patient in it again?',
     zh: '结束该患者的此项随访，且今后不再加入？',
   },
-  'followUp.escalate': { en: 'Escalate the current call', zh: '将当前通话转为急救' },
-  'followUp.toApprove': { en: 'Follow-up plans to approve', zh: '待审核的随访方案' },
-  'followUp.noOutcomes': {
+  'programme.escalate': { en: 'Escalate the current call', zh: '将当前通话转为急救' },
+  'programme.toApprove': { en: 'Follow-up plans to approve', zh: '待审核的随访方案' },
+  'programme.noOutcomes': {
     en: 'No follow-up in this period. Start one under Outreach → Programmes.',
     zh: '此期间没有随访。请在“联络计划”页新建并审核。',
   },
-  'followUp.coverage': { en: 'Coverage', zh: '覆盖率' },
-  'followUp.completion': { en: 'Completion', zh: '完成率' },
-  'followUp.ratesTitle': { en: 'Coverage and completion, by week', zh: '覆盖率与完成率（按周）' },
-  'followUp.ratesHelp': {
+  'programme.coverage': { en: 'Coverage', zh: '覆盖率' },
+  'programme.completion': { en: 'Completion', zh: '完成率' },
+  'programme.ratesTitle': { en: 'Coverage and completion, by week', zh: '覆盖率与完成率（按周）' },
+  'programme.ratesHelp': {
     en: 'Coverage: patients who answered, of those due. Completion: questionnaires finished, of those that are over.',
     zh: '覆盖率：应随访的患者中有答复者的比例。完成率：已到期的问卷中答完的比例。',
   },
-  'followUp.duePatients': { en: 'Patients due', zh: '应随访患者' },
-  'followUp.worrying': { en: 'Worrying answers', zh: '异常答复' },
-  'followUp.late': { en: 'Not acted on in time', zh: '超时未响应' },
-  'followUp.timeToAct': {
+  'programme.duePatients': { en: 'Patients due', zh: '应随访患者' },
+  'programme.worrying': { en: 'Worrying answers', zh: '异常答复' },
+  'programme.late': { en: 'Not acted on in time', zh: '超时未响应' },
+  'programme.timeToAct': {
     en: 'Time to act on a worrying answer (median, minutes)',
     zh: '异常答复的处理用时（中位数，分钟）',
   },
 
-  'followUpTrigger.discharge': { en: 'Discharge', zh: '出院' },
-  'followUpTrigger.list': { en: 'List', zh: '名单' },
-  'followUpTrigger.visit': { en: 'Visit', zh: '门诊就诊' },
+  'programmeTrigger.discharge': { en: 'Discharge', zh: '出院' },
+  'programmeTrigger.list': { en: 'List', zh: '名单' },
+  'programmeTrigger.visit': { en: 'Visit', zh: '门诊就诊' },
 
-  'followUpChannel.link': { en: 'SMS link', zh: '短信链接' },
-  'followUpChannel.call': { en: 'Automatic call', zh: '自动外呼' },
-  'followUpChannel.none': { en: 'Could not be contacted', zh: '无法联系' },
-  'followUpChannel.after.call': { en: 'Keypad after a call', zh: '通话后按键' },
-  'followUpChannel.after.chat': { en: 'After a chat', zh: '在线咨询后' },
-  'followUpChannel.after.sms': { en: 'SMS link after a call', zh: '通话后短信链接' },
-  'followUpChannel.agent': { en: 'Agent call', zh: '人工电话' },
+  'programmeChannel.link': { en: 'SMS link', zh: '短信链接' },
+  'programmeChannel.call': { en: 'Automatic call', zh: '自动外呼' },
+  'programmeChannel.none': { en: 'Could not be contacted', zh: '无法联系' },
+  'programmeChannel.after.call': { en: 'Keypad after a call', zh: '通话后按键' },
+  'programmeChannel.after.chat': { en: 'After a chat', zh: '在线咨询后' },
+  'programmeChannel.after.sms': { en: 'SMS link after a call', zh: '通话后短信链接' },
+  'programmeChannel.agent': { en: 'Agent call', zh: '人工电话' },
 
-  'followUpLevel.normal': { en: 'Normal', zh: '正常' },
-  'followUpLevel.worrying': { en: 'Worrying', zh: '异常' },
-  'followUpLevel.emergency': { en: 'Emergency', zh: '紧急' },
+  'programmeLevel.normal': { en: 'Normal', zh: '正常' },
+  'programmeLevel.worrying': { en: 'Worrying', zh: '异常' },
+  'programmeLevel.emergency': { en: 'Emergency', zh: '紧急' },
 
-  'followUpState.scheduled': { en: 'Scheduled', zh: '未开始' },
-  'followUpState.open': { en: 'Open', zh: '进行中' },
-  'followUpState.answered': { en: 'Answered', zh: '已完成' },
-  'followUpState.partial': { en: 'Partly answered', zh: '部分完成' },
-  'followUpState.missed': { en: 'Missed', zh: '失访' },
-  'followUpState.duplicate': { en: 'Answered in another programme', zh: '已在其他计划中作答' },
-  'followUpState.cancelled': { en: 'Cancelled', zh: '已取消' },
+  'programmeState.scheduled': { en: 'Scheduled', zh: '未开始' },
+  'programmeState.open': { en: 'Open', zh: '进行中' },
+  'programmeState.answered': { en: 'Answered', zh: '已完成' },
+  'programmeState.partial': { en: 'Partly answered', zh: '部分完成' },
+  'programmeState.missed': { en: 'Missed', zh: '失访' },
+  'programmeState.duplicate': { en: 'Answered in another programme', zh: '已在其他计划中作答' },
+  'programmeState.cancelled': { en: 'Cancelled', zh: '已取消' },
 
-  'followUpStatus.active': { en: 'Active', zh: '随访中' },
-  'followUpStatus.finished': { en: 'Finished', zh: '已结束' },
-  'followUpStatus.deceased': { en: 'Patient deceased', zh: '患者已故' },
-  'followUpStatus.readmitted': { en: 'Readmitted', zh: '再次入院' },
-  'followUpStatus.withdrawn': { en: 'Cancelled by the HIS', zh: 'HIS 已撤销' },
-  'followUpStatus.superseded': { en: 'Enrolled again', zh: '已重新加入' },
-  'followUpStatus.optedOut': { en: 'Opted out', zh: '号码已退订' },
-  'followUpStatus.reportedDead': { en: 'Reported deceased', zh: '据称已故，待核实' },
-  'followUpStatus.wrongNumber': { en: 'Reported wrong number', zh: '据称号码有误' },
-  'followUpStatus.declined': { en: 'Declined', zh: '患者拒访' },
-  'followUpStatus.stopped': { en: 'Ended by staff', zh: '人工终止' },
+  'programmeStatus.active': { en: 'Active', zh: '随访中' },
+  'programmeStatus.finished': { en: 'Finished', zh: '已结束' },
+  'programmeStatus.deceased': { en: 'Patient deceased', zh: '患者已故' },
+  'programmeStatus.readmitted': { en: 'Readmitted', zh: '再次入院' },
+  'programmeStatus.withdrawn': { en: 'Cancelled by the HIS', zh: 'HIS 已撤销' },
+  'programmeStatus.superseded': { en: 'Enrolled again', zh: '已重新加入' },
+  'programmeStatus.optedOut': { en: 'Opted out', zh: '号码已退订' },
+  'programmeStatus.reportedDead': { en: 'Reported deceased', zh: '据称已故，待核实' },
+  'programmeStatus.wrongNumber': { en: 'Reported wrong number', zh: '据称号码有误' },
+  'programmeStatus.declined': { en: 'Declined', zh: '患者拒访' },
+  'programmeStatus.stopped': { en: 'Ended by staff', zh: '人工终止' },
 
-  'followUpProblem.noNumber': { en: 'The HIS has no phone number', zh: 'HIS 中没有电话号码' },
-  'followUpProblem.notMobile': { en: 'Not a mobile number', zh: '不是手机号码' },
-  'followUpProblem.noSms': { en: 'SMS or the address of links is not set up', zh: '未配置短信或链接地址' },
-  'followUpProblem.restored': {
+  'programmeProblem.noNumber': { en: 'The HIS has no phone number', zh: 'HIS 中没有电话号码' },
+  'programmeProblem.notMobile': { en: 'Not a mobile number', zh: '不是手机号码' },
+  'programmeProblem.noSms': { en: 'SMS or the address of links is not set up', zh: '未配置短信或链接地址' },
+  'programmeProblem.restored': {
     en: 'After a restore or a promotion, the patient may have been invited already',
     zh: '备份恢复或灾备切换前，患者可能已收到过邀请',
   },
-  'followUpProblem.cannotVerify': {
+  'programmeProblem.cannotVerify': {
     en: 'The date of birth cannot identify the patient; an agent must call',
     zh: '仅凭出生日期无法确认身份，需人工随访',
   },
-  'followUpProblem.contactLimit': { en: 'Held by the contact limit', zh: '已达联系频次上限' },
-  'followUpProblem.askedElsewhere': {
+  'programmeProblem.contactLimit': { en: 'Held by the contact limit', zh: '已达联系频次上限' },
+  'programmeProblem.askedElsewhere': {
     en: 'Another programme is asking the same questionnaire',
     zh: '其他计划正在询问同一问卷',
   },
-  'followUpProblem.hisSilent': {
+  'programmeProblem.hisSilent': {
     en: 'The HIS has not confirmed the record',
     zh: 'HIS 未应答，无法确认患者现状',
   },
-  'followUpProblem.held': {
+  'programmeProblem.held': {
     en: 'Expired while held after a restore or a promotion',
     zh: '在备份恢复或灾备切换后的暂缓期间到期',
   },
-  'followUpProblem.later': { en: 'Asked to be called later', zh: '要求稍后再打' },
-  'followUpProblem.relative': { en: 'A relative answered', zh: '家属接听' },
-  'followUpProblem.needsPerson': { en: 'Needs an agent', zh: '需人工联系' },
-  'followUpProblem.doubt': { en: 'A nurse must check the call', zh: '外呼结果待护士核实' },
-  'followUpProblem.noAnswer': { en: 'No answer', zh: '无人接听' },
-  'followUpProblem.wrongNumber': { en: 'Wrong number', zh: '号码有误' },
-  'followUpProblem.noInterface': {
+  'programmeProblem.later': { en: 'Asked to be called later', zh: '要求稍后再打' },
+  'programmeProblem.relative': { en: 'A relative answered', zh: '家属接听' },
+  'programmeProblem.needsPerson': { en: 'Needs an agent', zh: '需人工联系' },
+  'programmeProblem.doubt': { en: 'A nurse must check the call', zh: '外呼结果待护士核实' },
+  'programmeProblem.noAnswer': { en: 'No answer', zh: '无人接听' },
+  'programmeProblem.wrongNumber': { en: 'Wrong number', zh: '号码有误' },
+  'programmeProblem.noInterface': {
     en: 'No interface is used for follow-up answers',
     zh: '没有用于随访问卷回写的接口',
   },
-  'followUpProblem.otherPerson': {
+  'programmeProblem.otherPerson': {
     en: 'Not written: the patient ID now belongs to another person',
     zh: '该患者编号已属于他人，未回写',
   },
 
-  'followUpStep.locked': {
+  'programmeStep.locked': {
     en: 'Too many checks have failed. Close this task.',
     zh: '核实失败次数过多，请关闭此任务。',
   },
-  'followUpStep.done': { en: 'The questionnaire is complete.', zh: '问卷已完成。' },
-  'followUpStep.worrying': {
+  'programmeStep.done': { en: 'The questionnaire is complete.', zh: '问卷已完成。' },
+  'programmeStep.worrying': {
     en: "An answer is worrying, and a nurse's ticket is open. Tell the patient that a nurse will call.",
     zh: '答复异常，已生成护士工单。请告知患者护士会与其联系。',
   },
-  'followUpStep.emergency': {
+  'programmeStep.emergency': {
     en: 'Emergency. Stay on the line and escalate the call. An urgent ticket is open, and the emergency queue has the report.',
     zh: '紧急情况！请勿挂机，立即将通话转为急救。已生成紧急工单并通知急救坐席。',
   },
-  'followUpStep.closed': { en: 'This follow-up is over. Do not call.', zh: '该随访已结束，请勿再呼叫。' },
+  'programmeStep.closed': { en: 'This follow-up is over. Do not call.', zh: '该随访已结束，请勿再呼叫。' },
 
-  'followUpResult.declined': { en: 'Patient declines', zh: '患者拒访' },
+  'programmeResult.declined': { en: 'Patient declines', zh: '患者拒访' },
 
   'audit.followUpPlanSaved': { en: 'Saved the draft of a follow-up plan', zh: '保存随访方案草稿' },
   'audit.followUpPlanApproved': { en: 'Approved a follow-up plan', zh: '审核随访方案' },
@@ -452,17 +452,17 @@ export const messages = {
 
   'auditDetail.planVersion': { en: 'Version {value}', zh: '第 {value} 版' },
   'auditDetail.followUpUrl': { en: 'Address of the links: {value}', zh: '链接地址：{value}' },
-  'followUp.ownDraft': {
+  'programme.ownDraft': {
     en: 'You have edited this draft, so another clinician of the department must approve it.',
     zh: '您编辑过该草稿，须由本科室另一位医师审核。',
   },
-  'followUp.lacksClinics': { en: 'Its department lacks these clinics', zh: '负责科室名下没有这些门诊科室' },
-  'followUp.blocked': { en: 'Blocked', zh: '无法执行' },
-  'followUp.blockedTodo': {
+  'programme.lacksClinics': { en: 'Its department lacks these clinics', zh: '负责科室名下没有这些门诊科室' },
+  'programme.blocked': { en: 'Blocked', zh: '无法执行' },
+  'programme.blockedTodo': {
     en: 'Programmes that lack the HIS or one of their channels',
     zh: '缺少 HIS 数据或联系方式不可用的计划',
   },
-  'followUp.toMap': {
+  'programme.toMap': {
     en: 'Follow-up plans whose department lacks their clinics',
     zh: '负责科室名下缺少门诊科室的随访方案',
   },

@@ -57,7 +57,7 @@ function sheetsOf(
     })),
     {
       title: t('results.distribution'),
-      header: [t('results.question'), t('followUp.option'), t('results.answers')],
+      header: [t('results.question'), t('programme.option'), t('results.answers')],
       rows: asked.flatMap((one) =>
         one.counts.map((row) => [
           one.text,
@@ -76,7 +76,7 @@ function sheetsOf(
     {
       title: t('results.reach'),
       header: [
-        t('followUp.plan'),
+        t('programme.plan'),
         t('results.channel'),
         t('results.due'),
         t('results.answered'),

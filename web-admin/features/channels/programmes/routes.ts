@@ -1,4 +1,4 @@
-/** Routes for follow-up plans, their patients and the questionnaire of an agent's call. */
+/** Routes for programmes, their patients and the questionnaire of an agent's call. */
 import Type from 'typebox';
 import { AGENT_ROLES, OUTCOME_READERS } from '#appliance/business/base/model/roles.js';
 import {
@@ -19,11 +19,11 @@ import {
   listEnrolments,
   listOpenLists,
   listPlans,
-  readFollowUpSettings,
+  readProgrammeSettings,
   readLacking,
   readOutcomes,
   restartEnrolment,
-  saveFollowUpSettings,
+  saveProgrammeSettings,
   savePlan,
   setEnrolling,
   startPlan,
@@ -32,10 +32,10 @@ import {
   withdrawReports,
 } from '#appliance/business/channels/programmes/index.js';
 import { PLAN_PURPOSES } from '#appliance/business/channels/programmes/model/codes.js';
-import { followUpHints } from '#appliance/business/channels/programmes/model/hints.js';
+import { programmeHints } from '#appliance/business/channels/programmes/model/hints.js';
 import {
   ENROLLERS,
-  FOLLOW_UP_SETTERS,
+  PROGRAMME_SETTERS,
   PLAN_APPROVERS,
   PLAN_MANAGERS,
 } from '#appliance/business/channels/programmes/model/roles.js';
@@ -44,7 +44,7 @@ import {
   EditedPlan,
   EnrolmentFilter,
   EnrolmentSummary,
-  FollowUpSettings,
+  ProgrammeSettings,
   ListedPatient,
   OutcomeWeek,
   PlanRevision,
@@ -54,7 +54,7 @@ import { isSurveyId } from '#appliance/business/channels/programmes/model/survey
 import { agentOf } from '#appliance/business/patients/tasks/index.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
-import { FOLLOW_UP_STEPS } from '#cluster/contracts/programmes.js';
+import { PROGRAMME_STEPS } from '#cluster/contracts/programmes.js';
 import { TEXT_LENGTH_MAX } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import { configHints } from '#cluster/schema/hints.js';
 import { QuestionSchema } from '#cluster/schema/questionnaire.js';
@@ -64,7 +64,7 @@ import { Done, IdParams } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { importEndpoint } from '#web-admin/http/run-import.js';
 import { findCallProof } from '../../patients/screen-pop/call-access.js';
-import { followUpErrors } from './errors.js';
+import { programmeErrors } from './errors.js';
 import type { Parts } from './feature.js';
 import { importPatients } from './import.js';
 import { hints } from './messages.js';
@@ -82,7 +82,7 @@ const PlanParams = Type.Object({
 const Task = Type.Object({
   id: Type.String(),
   hasTwin: Type.Boolean({ description: 'Another patient with this number has the same date of birth.' }),
-  step: Type.Enum(FOLLOW_UP_STEPS),
+  step: Type.Enum(PROGRAMME_STEPS),
   planName: Type.Optional(Type.String({ description: 'Only after the verification.' })),
   question: Type.Optional(QuestionSchema),
 });
@@ -90,7 +90,7 @@ const Task = Type.Object({
 /** A node of the previous release would take a new kind of programme for one that it knows, and enrol the wrong patients. */
 async function assertNoUpgrade({ operations }: Parts): Promise<void> {
   if ((await operations.findUnfinished()).some(({ kind }) => kind === 'upgrade'))
-    throw badField('revision', 'cannot be put in force during an upgrade', followUpHints.afterUpgrade.en);
+    throw badField('revision', 'cannot be put in force during an upgrade', programmeHints.afterUpgrade.en);
 }
 
 const route = routeWith<Parts>();
@@ -127,7 +127,7 @@ export const routes = {
           approverId: account.accountId,
           requesterIds,
           subject: id,
-          ownError: followUpErrors.FOLLOW_UP_OWN_PLAN,
+          ownError: programmeErrors.FOLLOW_UP_OWN_PLAN,
         });
       });
       audit('followUpPlanApproved', id, { planVersion: String(version) });
@@ -177,7 +177,7 @@ export const routes = {
       const patient = { ...body, patientId: body.patientId.trim() };
       const [verdict = 'unknown'] = await enrolPatients(context, account, id, [patient], 'enrolPatients');
       if (verdict === 'add' || verdict === 'enrolled') return { isNew: verdict === 'add' };
-      throw badField('patientId', 'cannot be enrolled', followUpHints[verdict].en);
+      throw badField('patientId', 'cannot be enrolled', programmeHints[verdict].en);
     },
   }),
   'POST /api/programmes/:id/import': route({
@@ -216,19 +216,19 @@ export const routes = {
   'GET /api/programme-settings': route({
     summary: 'Get the contact hours and the address of the links',
     access: PLAN_MANAGERS,
-    response: editedSettings(FollowUpSettings),
-    handle: ({ context }) => readFollowUpSettings(context),
+    response: editedSettings(ProgrammeSettings),
+    handle: ({ context }) => readProgrammeSettings(context),
   }),
   'POST /api/programme-settings': route({
     summary: 'Set the contact hours and the address of the links; audited',
-    access: FOLLOW_UP_SETTERS,
-    body: editedSettings(FollowUpSettings),
+    access: PROGRAMME_SETTERS,
+    body: editedSettings(ProgrammeSettings),
     response: SavedVersion,
     async handle({ parts, context, account, body: { version, ...settings }, audit }) {
       await checkLinkTemplate(context, settings);
-      const link = { saved: (await readFollowUpSettings(context)).publicUrl, next: settings.publicUrl };
+      const link = { saved: (await readProgrammeSettings(context)).publicUrl, next: settings.publicUrl };
       const saved = await withWordingApproval(parts, account, link, () =>
-        saveFollowUpSettings(context, { settings, version, by: account.name }),
+        saveProgrammeSettings(context, { settings, version, by: account.name }),
       );
       audit('followUpSettingsChanged', '', { followUpUrl: settings.publicUrl ?? '' });
       return { version: saved };
@@ -339,7 +339,7 @@ export const routes = {
       const task = { id, ...agentOf(account) };
       const { number } = await context.business('followUpNumber', task);
       if ((await findCallProof(parts, account, number)) === undefined)
-        throw badField('value', 'the answer was not saved', followUpHints.needsCall.en);
+        throw badField('value', 'the answer was not saved', programmeHints.needsCall.en);
       return context.business('answerFollowUpCall', { ...task, ...body });
     },
   }),

@@ -5,9 +5,9 @@
 import type { ServiceContext } from '#appliance/business/base/context.js';
 import { readChatSettings, saveChatSettings } from '#appliance/business/channels/chat/index.js';
 import {
-  readFollowUpSettings,
+  readProgrammeSettings,
   readSurveySettings,
-  saveFollowUpSettings,
+  saveProgrammeSettings,
   saveSurveySettings,
 } from '#appliance/business/channels/programmes/index.js';
 import { readReportRelease, saveReportRelease } from '#appliance/business/patients/access/index.js';
@@ -28,7 +28,7 @@ export async function readUses(context: ServiceContext): Promise<readonly Use[]>
     readChatSettings(context),
     readConsentSettings(context),
     readReportRelease(context),
-    readFollowUpSettings(context),
+    readProgrammeSettings(context),
     readSurveySettings(context),
   ]);
   const { links } = surveys.settings;
@@ -50,7 +50,7 @@ export async function readUses(context: ServiceContext): Promise<readonly Use[]>
   return [
     useOf('chat', { ...chat.settings, version: chat.version }, chat.settings.publicUrl, saveChatSettings),
     useOf('reports', reports, reports.publicUrl, saveReportRelease),
-    useOf('followUp', followUp, followUp.publicUrl, saveFollowUpSettings),
+    useOf('followUp', followUp, followUp.publicUrl, saveProgrammeSettings),
     // The address of an outside survey service is not that of the site.
     useOf(
       'surveys',

@@ -9,7 +9,7 @@ import type { Problem } from '#cluster/schema/problems.js';
 import type { DataContext } from '../../../base/context.js';
 import { defineSettings, type Versioned } from '../../../base/settings.js';
 import type { SurveySettingsView } from './schemas.js';
-import { followUpHints } from '../model/hints.js';
+import { programmeHints } from '../model/hints.js';
 import { DEFAULT_INHERITED, type InheritedSettings } from '../model/inherited-surveys.js';
 
 export interface ActiveSurveySettings extends Versioned<SurveySettings> {
@@ -36,7 +36,7 @@ function* findLinkProblems({ links }: SurveySettings): Generator<Problem> {
     yield {
       path: 'links.url',
       problem: 'is not encrypted',
-      fix: followUpHints.httpsOutside.en,
+      fix: programmeHints.httpsOutside.en,
     };
   if (isOutside && key === undefined)
     yield {

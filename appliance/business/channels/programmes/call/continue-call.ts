@@ -2,26 +2,26 @@
 import { dayOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import type { ParamsOf, ResultOf } from '#cluster/base/contract.js';
-import type { FollowUpCallContract } from '#cluster/contracts/programmes.js';
+import type { ProgrammeCallContract } from '#cluster/contracts/programmes.js';
 import { prompt } from '#cluster/rules/callees/model/call-turn.js';
 import { answer, findCurrent, verify } from '../answers.js';
 import { stepOf, type Respondent } from '../model/step.js';
 import { finishCall } from '../call-outcomes.js';
 import type { Contact } from '../contact-store.js';
 import { isClinical, maySkip } from '../model/plan.js';
-import type { FollowUpParts } from '../parts.js';
+import type { ProgrammeParts } from '../parts.js';
 import type { Dialogue, World } from './model/dialogue-types.js';
 import { advance } from './model/dialogue.js';
 import { askPressureAgain, proceed } from './model/moves.js';
 
-type Method = FollowUpCallContract['continueFollowUpCall'];
+type Method = ProgrammeCallContract['continueFollowUpCall'];
 
 /** The field under which the assistant encrypts the state of its dialogues. */
 const STATE_FIELD = 'conversations.bot';
 
 /** @throws STORE_REFUSED if the contact has changed meanwhile. */
 export async function continueCall(
-  parts: FollowUpParts,
+  parts: ProgrammeParts,
   { outboundId, callId, dialogue: sealed, input, ...line }: ParamsOf<Method>,
 ): Promise<ResultOf<Method>> {
   const { patients, readings, dataKey, clock, timeZone } = parts;

@@ -1,7 +1,7 @@
 /** Decides what follows an automatic call that has ended before its questionnaire. Pure. */
 import { HOUR_MS } from '#cluster/base/durations.js';
 import type { Contact } from '../contact-store.js';
-import { FOLLOW_UP_CHANNELS } from './codes.js';
+import { PROGRAMME_CHANNELS } from './codes.js';
 import { isClinical } from './plan.js';
 
 /**
@@ -33,7 +33,7 @@ const DEFERRALS_MAX = 2;
 export function decideAfterCall(contact: Called, outcome: CallOutcome, nowWallMs: number): Partial<Contact> {
   const { state, step, problem, deferrals, expiresWallMs, plan } = contact;
   if (state !== 'open' || problem === 'doubt') return {};
-  const noMoreInvitations = { step: FOLLOW_UP_CHANNELS.length, dueWallMs: expiresWallMs };
+  const noMoreInvitations = { step: PROGRAMME_CHANNELS.length, dueWallMs: expiresWallMs };
   if (outcome === 'doubt') return { ...noMoreInvitations, problem: outcome, agentDueWallMs: null };
   if (problem !== null) return {};
   switch (outcome) {

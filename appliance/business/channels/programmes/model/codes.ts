@@ -1,4 +1,4 @@
-/** The codes of follow-up plans. They are stored, so never rename one. Pure. */
+/** The codes of programmes. They are stored, so never rename one. Pure. */
 
 /** `list`: staff enrol the patients, from a file or one by one. */
 export const PATIENT_TRIGGERS = ['discharge', 'visit', 'list'] as const;
@@ -10,8 +10,8 @@ export const PLAN_TRIGGERS = [...PATIENT_TRIGGERS, 'contact'] as const;
 export const PLAN_PURPOSES = ['clinical', 'satisfaction'] as const;
 
 /** In the order in which release 1.3 tries them. `call` is an automatic call. */
-export const FOLLOW_UP_CHANNELS = ['link', 'call', 'agent'] as const;
-export type FollowUpChannel = (typeof FOLLOW_UP_CHANNELS)[number];
+export const PROGRAMME_CHANNELS = ['link', 'call', 'agent'] as const;
+export type ProgrammeChannel = (typeof PROGRAMME_CHANNELS)[number];
 
 /** `partial` has some answers and `missed` has none. `cancelled`: the plan ended first. `duplicate`: another programme has the answers. */
 export const CONTACT_STATES = [

@@ -2,7 +2,7 @@
 import { kindOf } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { Contact } from '../contact-store.js';
 import type { Plan } from '../schemas.js';
-import type { ContactProblem, FollowUpChannel } from './codes.js';
+import type { ContactProblem, ProgrammeChannel } from './codes.js';
 import { isClinical, stepsOf } from './plan.js';
 
 type Compared = Pick<
@@ -25,7 +25,7 @@ export interface Overlap {
   /** `answered`: another programme has all the answers. `wait`: another one is still trying to get them. */
   readonly verdict: 'answered' | 'wait' | 'ask';
   /** The channels by which the patient has had this questionnaire already. */
-  readonly tried: readonly FollowUpChannel[];
+  readonly tried: readonly ProgrammeChannel[];
   /** Whether the same nurses get another programme's task if the patient is not reached. */
   readonly isReported: boolean;
 }

@@ -1,7 +1,7 @@
 /** The validation hints of programmes. */
 import { defineHints } from '#cluster/base/text-table.js';
 
-export const followUpHints = defineHints('followUp', {
+export const programmeHints = defineHints('followUp', {
   linkTemplate: {
     en: 'Choose a template that contains the link, and no other variable than {name}.',
     zh: '请选择含随访链接的模板，其他变量只能使用 {name}。',

@@ -6,9 +6,9 @@ import type { Question } from '#cluster/schema/questionnaire.js';
 import { FORM_KINDS, QUESTIONS_MAX } from '#cluster/schema/survey-types.js';
 import type { Obstacle } from '../../campaigns/model/obstacles.js';
 import type { Plan } from '../schemas.js';
-import { FOLLOW_UP_CHANNELS, type FollowUpChannel } from './codes.js';
+import { PROGRAMME_CHANNELS, type ProgrammeChannel } from './codes.js';
 import { EXAMPLE_PLANS } from './examples.js';
-import type { followUpHints } from './hints.js';
+import type { programmeHints } from './hints.js';
 import { findRepeatedRule, isSurvey } from './survey.js';
 
 export const isClinical = ({ purpose }: Pick<Plan, 'purpose'>): boolean => purpose !== 'satisfaction';
@@ -46,9 +46,9 @@ export function maySkip(plan: Pick<Plan, 'purpose'>, question: Question): boolea
 export function stepsOf({
   purpose,
   channels,
-}: Pick<Plan, 'purpose' | 'channels'>): readonly (FollowUpChannel | undefined)[] {
-  const used = FOLLOW_UP_CHANNELS.filter((one) => channels.includes(one));
-  return FOLLOW_UP_CHANNELS.map((one) => (purpose === undefined ? used : channels)[used.indexOf(one)]);
+}: Pick<Plan, 'purpose' | 'channels'>): readonly (ProgrammeChannel | undefined)[] {
+  const used = PROGRAMME_CHANNELS.filter((one) => channels.includes(one));
+  return PROGRAMME_CHANNELS.map((one) => (purpose === undefined ? used : channels)[used.indexOf(one)]);
 }
 
 /** Returns those of the site's obstacles that concern a plan's patients or one of its channels. */
@@ -67,7 +67,7 @@ export function listObstacles(
 
 interface PlanProblem {
   readonly path: string;
-  readonly hint: keyof typeof followUpHints | keyof typeof questionHints;
+  readonly hint: keyof typeof programmeHints | keyof typeof questionHints;
 }
 
 /** Any holder of the phone can answer a satisfaction programme. */

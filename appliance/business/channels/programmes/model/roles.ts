@@ -1,11 +1,11 @@
-/** Who manages follow-up plans. Nurses have the role `agent`, and look after the enrolments of their departments. Pure. */
+/** Who manages programmes. Nurses have the role `agent`, and look after the enrolments of their departments. Pure. */
 import type { Actor } from '../../../base/model/actor.js';
 import { OPERATOR_ROLES } from '../../../base/model/roles.js';
 
 export const PLAN_MANAGERS = ['supervisor', 'dutyManager', 'clinician'] as const;
 export const ENROLLERS = [...PLAN_MANAGERS, 'agent'] as const;
 export const PLAN_APPROVERS = ['clinician'] as const;
-export const FOLLOW_UP_SETTERS = ['dutyManager'] as const;
+export const PROGRAMME_SETTERS = ['dutyManager'] as const;
 
 /** These see the settings for the links of surveys, and the list of the data that leaves the hospital. */
 export const SURVEY_VIEWERS = [...OPERATOR_ROLES, 'supervisor', 'complianceOfficer', 'auditor'] as const;

@@ -2,7 +2,7 @@
 import { addDays, dayOf, listDays, wallMsOf, type Days } from '#cluster/base/calendar.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { findSpecialHours, type Hospital } from '#cluster/base/hospital-calendar.js';
-import type { FollowUpSettings, Plan } from '../schemas.js';
+import type { ProgrammeSettings, Plan } from '../schemas.js';
 
 export interface ContactWindow {
   readonly day: number;
@@ -37,7 +37,7 @@ export function windowsOf(
 
 /** Returns the contact hours that contain a time, or else the next ones. */
 export function contactHoursAt(
-  { fromHour, toHour }: FollowUpSettings,
+  { fromHour, toHour }: ProgrammeSettings,
   wallMs: number,
   zone: string,
 ): { readonly fromWallMs: number; readonly toWallMs: number } {

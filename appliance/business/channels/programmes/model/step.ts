@@ -1,21 +1,21 @@
 /** Decides what a respondent may see of a questionnaire. Nothing clinical is shown without a verified session. Pure. */
 import { sha256Of } from '#cluster/base/sha256.js';
-import type { FollowUpTask } from '#cluster/contracts/programmes.js';
+import type { ProgrammeTask } from '#cluster/contracts/programmes.js';
 import { progressOf } from '#cluster/rules/questionnaires/model/questionnaire.js';
 import type { Question } from '#cluster/schema/questionnaire.js';
 import type { Contact } from '../contact-store.js';
-import type { FollowUpChannel } from './codes.js';
+import type { ProgrammeChannel } from './codes.js';
 import { isClinical } from './plan.js';
 
 /** Who is answering. `secret` is a browser's random value, a call ID or an account name. */
 export interface Respondent {
-  readonly channel: FollowUpChannel;
+  readonly channel: ProgrammeChannel;
   readonly secret: string;
   readonly language: 'zh' | 'en';
 }
 
 export type Step =
-  | { readonly kind: Exclude<FollowUpTask['step'], 'question'> }
+  | { readonly kind: Exclude<ProgrammeTask['step'], 'question'> }
   | { readonly kind: 'question'; readonly question: Question };
 
 /** For the patient, and again for the agents, so that a stranger who locks the link does not end the follow-up. */

@@ -7,7 +7,7 @@ import { choicesOf, kindOf } from '#cluster/rules/questionnaires/model/questionn
 import type { Question } from '#cluster/schema/questionnaire.js';
 import type { ServiceContext } from '../../../base/context.js';
 import type { Actor } from '../../../base/model/actor.js';
-import { followUpHints } from '../model/hints.js';
+import { programmeHints } from '../model/hints.js';
 import { listResponses } from '../after-contact/read-responses.js';
 import { ContactStore } from '../contact-store.js';
 import {
@@ -67,7 +67,7 @@ async function openQuery(
   { from, to }: ResultDays,
 ): Promise<Query> {
   if (!isDay(from) || !isDay(to) || to < from || Date.parse(to) - Date.parse(from) > 731 * DAY_MS)
-    throw badField('to', 'is not valid', followUpHints.twoYears.en);
+    throw badField('to', 'is not valid', programmeHints.twoYears.en);
   const source = await openProgramme(context, actor, id);
   const { closedUntil } = source;
   const { timeZone } = context;

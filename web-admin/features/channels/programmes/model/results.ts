@@ -12,7 +12,7 @@ export const PROGRAMME_READERS = [...PLAN_MANAGERS, 'complianceOfficer'] as cons
 const CHANNELS = ['link', 'call', 'agent', 'after.call', 'after.chat', 'after.sms'] as const;
 
 export const reachKeyOf = (channel: string) =>
-  `followUpChannel.${CHANNELS.find((one) => one === channel) ?? 'none'}` as const;
+  `programmeChannel.${CHANNELS.find((one) => one === channel) ?? 'none'}` as const;
 
 const BUILT_IN = [...EXAMPLE_PLANS.values(), STANDARD_SURVEY];
 

@@ -32,11 +32,11 @@ export function EnrolButton({ reload }: { readonly reload?: () => void }): React
         <FormFrame title={t('programme.enrol')} initial={initial} send={enrol} close={close}>
           <SelectField
             name="id"
-            label={t('followUp.plan')}
+            label={t('programme.plan')}
             required
             options={lists.map(({ id, name }) => ({ value: id, label: titleIn(name, language) }))}
           />
-          <TextField name="patientId" label={t('followUp.patientId')} notBlank />
+          <TextField name="patientId" label={t('programme.patientId')} notBlank />
           <TextField name="name" label={t('programme.patientName')} notBlank />
         </FormFrame>
       )}

@@ -31,7 +31,7 @@ export const programmes: UiFeature = {
       Form: lazyPage(() => import('./questionnaire.tsx')),
       Tool: lazyPage(() => import('./patients.tsx').then(({ NurseTools }) => ({ default: NurseTools }))),
       results: {
-        declined: { label: 'followUpResult.declined', question: 'followUp.declineSure' },
+        declined: { label: 'programmeResult.declined', question: 'programme.declineSure' },
         doNotContact: { label: 'campaignResult.doNotContact', question: 'callListSure.doNotContact' },
         deceased: { label: 'campaignResult.deceased', question: 'callListSure.deceased' },
       },

@@ -25,8 +25,8 @@ function Weeks({ weeks }: { readonly weeks: readonly OutcomeWeek[] }): ReactNode
     data: weeks.map((week) => percentOf(week[part], week[whole]) ?? null),
   });
   const rates = [
-    rate(t('followUp.coverage'), 'reached', 'patients'),
-    rate(t('followUp.completion'), 'completed', 'questionnaires'),
+    rate(t('programme.coverage'), 'reached', 'patients'),
+    rate(t('programme.completion'), 'completed', 'questionnaires'),
   ];
   const categories = weeks.map(({ week }) => week.slice(5));
   const minutes = weeks.map(({ responseMs }) =>
@@ -35,18 +35,18 @@ function Weeks({ weeks }: { readonly weeks: readonly OutcomeWeek[] }): ReactNode
   return (
     <>
       <Flex wrap gap={48} className="gap-below">
-        <Statistic title={t('followUp.duePatients')} value={total('patients')} />
+        <Statistic title={t('programme.duePatients')} value={total('patients')} />
         {rates.map(({ name, overall }) => (
           <Statistic key={name} title={name} value={overall} />
         ))}
-        <Statistic title={t('followUp.worrying')} value={total('tickets')} />
-        <Statistic title={t('followUp.late')} value={total('lateTickets')} />
+        <Statistic title={t('programme.worrying')} value={total('tickets')} />
+        <Statistic title={t('programme.late')} value={total('lateTickets')} />
       </Flex>
       <Row gutter={24}>
         <Col span={12}>
-          <b>{t('followUp.ratesTitle')}</b>
+          <b>{t('programme.ratesTitle')}</b>
           <Chart
-            label={t('followUp.ratesTitle')}
+            label={t('programme.ratesTitle')}
             type="line"
             categories={categories}
             series={rates}
@@ -55,16 +55,16 @@ function Weeks({ weeks }: { readonly weeks: readonly OutcomeWeek[] }): ReactNode
           />
         </Col>
         <Col span={12}>
-          <b>{t('followUp.timeToAct')}</b>
+          <b>{t('programme.timeToAct')}</b>
           <Chart
-            label={t('followUp.timeToAct')}
+            label={t('programme.timeToAct')}
             type="bar"
             categories={categories}
-            series={[{ name: t('followUp.timeToAct'), data: minutes }]}
+            series={[{ name: t('programme.timeToAct'), data: minutes }]}
           />
         </Col>
       </Row>
-      <p className="hint">{t('followUp.ratesHelp')}</p>
+      <p className="hint">{t('programme.ratesHelp')}</p>
     </>
   );
 }
@@ -77,7 +77,7 @@ export default function FollowUpOutcomes({ days }: { readonly days: Days }): Rea
       <QueryResult
         query={query}
         isEmpty={(weeks) => weeks.every(({ patients, tickets }) => patients + tickets === 0)}
-        emptyText={t('followUp.noOutcomes')}
+        emptyText={t('programme.noOutcomes')}
       >
         {(weeks) => <Weeks weeks={weeks} />}
       </QueryResult>

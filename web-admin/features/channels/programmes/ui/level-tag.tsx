@@ -7,5 +7,5 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 export function LevelTag({ level }: { readonly level: AnswerLevel }): ReactNode {
   const t = useTexts();
   if (level === 'normal') return null;
-  return <Tag color={level === 'emergency' ? 'error' : 'warning'}>{t(`followUpLevel.${level}`)}</Tag>;
+  return <Tag color={level === 'emergency' ? 'error' : 'warning'}>{t(`programmeLevel.${level}`)}</Tag>;
 }

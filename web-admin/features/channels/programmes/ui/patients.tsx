@@ -36,27 +36,27 @@ const STATE_COLOURS = {
 } as const;
 
 function writeTextOf(state: string) {
-  if (state === 'done' || state === 'settled') return 'followUp.written';
-  return state === 'waiting' || state === 'sending' ? 'followUp.writing' : 'followUp.unwritten';
+  if (state === 'done' || state === 'settled') return 'programme.written';
+  return state === 'waiting' || state === 'sending' ? 'programme.writing' : 'programme.unwritten';
 }
 
 function Questionnaire({ contact }: { readonly contact: ContactView }): ReactNode {
   const { t, date } = useTranslator();
   const { day, opensWallMs, state, channel, problem, score, lines, ticketId, writeState } = contact;
   const facts = [
-    t(`followUpState.${state}`),
-    channel && t(`followUpChannel.${channel}`),
-    lines.length > 0 && t('followUp.total', { score }),
-    problem && t(`followUpProblem.${problem}`),
+    t(`programmeState.${state}`),
+    channel && t(`programmeChannel.${channel}`),
+    lines.length > 0 && t('programme.total', { score }),
+    problem && t(`programmeProblem.${problem}`),
     writeState !== null && t(writeTextOf(writeState)),
   ];
   return (
     <Card
       size="small"
       className="gap-below"
-      title={`${t('followUp.day', { day })} · ${date(opensWallMs)}`}
+      title={`${t('programme.day', { day })} · ${date(opensWallMs)}`}
       extra={
-        ticketId !== null && <SmallButton href={`#/tickets/${ticketId}`}>{t('followUp.ticket')}</SmallButton>
+        ticketId !== null && <SmallButton href={`#/tickets/${ticketId}`}>{t('programme.ticket')}</SmallButton>
       }
     >
       <p className="hint">{facts.filter(Boolean).join(' · ')}</p>
@@ -95,7 +95,7 @@ function Answers({
       width={760}
       close={close}
     >
-      <QueryResult query={query} emptyText={t('followUp.noQuestionnaires')}>
+      <QueryResult query={query} emptyText={t('programme.noQuestionnaires')}>
         {(contacts) => contacts.map((contact) => <Questionnaire key={contact.day} contact={contact} />)}
       </QueryResult>
       {notice}
@@ -119,8 +119,8 @@ function Answers({
         <ConfirmButton
           danger
           loading={isBusy}
-          label={t('followUp.stop')}
-          question={t('followUp.stopSure')}
+          label={t('programme.stop')}
+          question={t('programme.stopSure')}
           onConfirm={() => send(() => callApi('POST /api/enrolments/:id/stop', { params: { id } }), close)}
         />
       )}
@@ -143,11 +143,11 @@ export function Patients({ plans }: { readonly plans: readonly PlanView[] }): Re
       <Flex wrap gap={8} align="center" className="gap-below">
         {approved.length > 0 && (
           <Select
-            aria-label={t('followUp.plan')}
+            aria-label={t('programme.plan')}
             popupMatchSelectWidth={false}
             value={filter.planId}
             options={[
-              { value: '', label: t('followUp.allPlans') },
+              { value: '', label: t('programme.allPlans') },
               ...approved.map(({ id, draft }) => ({ value: id, label: titleIn(draft.name, language) })),
             ]}
             onChange={(planId) => setFilter({ ...filter, planId })}
@@ -156,28 +156,28 @@ export function Patients({ plans }: { readonly plans: readonly PlanView[] }): Re
         <div>
           <Input.Search
             allowClear
-            aria-label={t('followUp.patientId')}
-            placeholder={t('followUp.patientId')}
+            aria-label={t('programme.patientId')}
+            placeholder={t('programme.patientId')}
             onSearch={(typed) => setFilter({ ...filter, patientId: typed.trim() })}
           />
         </div>
-        <span className="hint">{t('followUp.latest')}</span>
+        <span className="hint">{t('programme.latest')}</span>
       </Flex>
       <QueryTable<EnrolmentSummary>
         query={query}
         rowKey="id"
         pageSize={10}
-        emptyText={t('followUp.noPatients')}
+        emptyText={t('programme.noPatients')}
         columns={[
           column(t('common.patient'), 'patientName'),
-          column(t('followUp.plan'), ({ planName }) => titleIn(planName, language)),
-          column(t('followUp.anchorDay'), 'day'),
-          column(t('common.state'), ({ status }) => t(`followUpStatus.${status}`)),
-          column(t('followUp.questionnaires'), ({ contacts }) => (
+          column(t('programme.plan'), ({ planName }) => titleIn(planName, language)),
+          column(t('programme.anchorDay'), 'day'),
+          column(t('common.state'), ({ status }) => t(`programmeStatus.${status}`)),
+          column(t('programme.questionnaires'), ({ contacts }) => (
             <Flex wrap gap={4}>
               {contacts.slice(-SHOWN_MAX).map(({ day, state, hasTicket }) => (
                 <Tag key={day} color={hasTicket ? 'warning' : STATE_COLOURS[state]}>
-                  {t('followUp.day', { day })} · {t(`followUpState.${state}`)}
+                  {t('programme.day', { day })} · {t(`programmeState.${state}`)}
                   {hasTicket && ` · ${t('programme.hasTask')}`}
                 </Tag>
               ))}
@@ -201,9 +201,9 @@ export function NurseTools(): ReactNode {
   return (
     <>
       <EnrolButton />
-      <DialogButton label={t('followUp.patients')}>
+      <DialogButton label={t('programme.patients')}>
         {(close) => (
-          <Dialog title={t('followUp.patients')} width={1040} close={close}>
+          <Dialog title={t('programme.patients')} width={1040} close={close}>
             <Patients plans={[]} />
           </Dialog>
         )}

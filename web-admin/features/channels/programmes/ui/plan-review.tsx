@@ -32,7 +32,7 @@ export function useWhoText(): (plan: Plan) => string {
   const clinics = useClinicOptions(useHasRole(...PLAN_MANAGERS));
   return ({ trigger, hisDepartments, diagnoses, percent = 100, everyDays }) =>
     [
-      t(`followUpTrigger.${trigger}`),
+      t(`programmeTrigger.${trigger}`),
       hisDepartments.map((code) => clinics.find(({ value }) => value === code)?.label ?? code).join(', '),
       diagnoses.join(', '),
       percent < 100 && trigger !== 'list' && t('programme.sample', { percent }),
@@ -43,8 +43,8 @@ export function useWhoText(): (plan: Plan) => string {
 }
 
 export function channelsText(t: Texts, plan: Plan): string {
-  const after = new Set(plan.rules?.map(({ channel }) => t(`followUpChannel.after.${channel}`)));
-  const steps = stepsOf(plan).flatMap((one) => (one === undefined ? [] : t(`followUpChannel.${one}`)));
+  const after = new Set(plan.rules?.map(({ channel }) => t(`programmeChannel.after.${channel}`)));
+  const steps = stepsOf(plan).flatMap((one) => (one === undefined ? [] : t(`programmeChannel.${one}`)));
   return [...after].join(', ') || steps.join(' → ');
 }
 
@@ -55,9 +55,9 @@ function Options({ question, plan }: { readonly question: Question; readonly pla
   const t = useTexts();
   const { min, max, unit = '', ranges = [] } = question;
   const nextText = ({ next, level }: Effect): string => {
-    if (next === END || level === 'emergency') return t('followUp.end');
+    if (next === END || level === 'emergency') return t('programme.endOfQuestionnaire');
     const number = plan.questions.findIndex(({ id }) => id === next) + 1;
-    return next === undefined ? '' : t('followUp.question', { number });
+    return next === undefined ? '' : t('programme.question', { number });
   };
   const spanOf = (from = 0, to = 0): string => `${String(from)}–${String(to)} ${unit}`;
   const rows =
@@ -70,16 +70,16 @@ function Options({ question, plan }: { readonly question: Question; readonly pla
           ...choice,
           key: `${choice.value} ${bothTexts(choice.texts)}`,
         }));
-  if (rows.length === 0) return isClinical(plan) && <p className="hint">{t('followUp.freeText')}</p>;
+  if (rows.length === 0) return isClinical(plan) && <p className="hint">{t('programme.freeText')}</p>;
   return (
     <DataTable<Effect & { readonly key: string }>
       className="gap-below"
       rows={rows}
       columns={[
-        column(t('followUp.option'), 'key'),
-        column(t('followUp.score'), 'score', { width: 70 }),
-        column(t('followUp.level'), ({ level }) => <LevelTag level={level} />, { width: 110 }),
-        column(t('followUp.then'), (row) => nextText(row), { width: 110 }),
+        column(t('programme.option'), 'key'),
+        column(t('programme.score'), 'score', { width: 70 }),
+        column(t('programme.level'), ({ level }) => <LevelTag level={level} />, { width: 110 }),
+        column(t('programme.then'), (row) => nextText(row), { width: 110 }),
       ]}
     />
   );
@@ -119,7 +119,7 @@ export function PlanReview({
     <Dialog title={titleIn(draft.name, language)} width={860} close={close}>
       {approved && (
         <p className="hint">
-          {t('followUp.approved', {
+          {t('programme.approved', {
             version: approved.version,
             name: approved.by,
             date: date(approved.wallMs),
@@ -130,15 +130,15 @@ export function PlanReview({
       <FactList
         className="gap-below"
         items={[
-          { label: t('followUp.department'), children: department(draft.department) },
+          { label: t('programme.department'), children: department(draft.department) },
           ...(draft.lowScoreDepartment === undefined
             ? []
             : [{ label: t('programme.lowScores'), children: department(draft.lowScoreDepartment) }]),
           { label: t('programme.who'), children: whoText(draft) },
-          { label: t('followUp.days'), children: draft.days.join(', ') },
-          { label: t('followUp.validDays'), children: draft.validDays },
-          { label: t('followUp.channels'), children: channelsText(t, draft) },
-          { label: t('followUp.worryingScore'), children: draft.worryingScore ?? NO_VALUE },
+          { label: t('programme.days'), children: draft.days.join(', ') },
+          { label: t('programme.validDays'), children: draft.validDays },
+          { label: t('programme.channels'), children: channelsText(t, draft) },
+          { label: t('programme.worryingScore'), children: draft.worryingScore ?? NO_VALUE },
         ]}
       />
       {draft.questions.map((question, at) => (
@@ -156,9 +156,9 @@ export function PlanReview({
       {notice}
       {mayApprove && (
         <Flex justify="space-between" align="center" gap={16}>
-          <span className="hint">{t(isAuthor ? 'followUp.ownDraft' : 'followUp.approveHelp')}</span>
+          <span className="hint">{t(isAuthor ? 'programme.ownDraft' : 'programme.approveHelp')}</span>
           <Button type="primary" disabled={isAuthor} loading={isBusy} onClick={approve}>
-            {t('followUp.approve')}
+            {t('programme.approve')}
           </Button>
         </Flex>
       )}

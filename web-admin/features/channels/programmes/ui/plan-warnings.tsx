@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { OBSTACLE_HINTS, type Obstacle } from '#appliance/business/channels/campaigns/model/obstacles.ts';
 import { mayOverlap } from '#appliance/business/channels/programmes/model/decide-overlap.ts';
 import { isClinical, listObstacles } from '#appliance/business/channels/programmes/model/plan.ts';
-import { followUpHints } from '#appliance/business/channels/programmes/model/hints.ts';
+import { programmeHints } from '#appliance/business/channels/programmes/model/hints.ts';
 import type { Plan } from '#appliance/business/channels/programmes/schemas.ts';
 import { isMapped, lacksClinics } from '#appliance/business/patients/access/model/clinic-scope.ts';
 import { fixText, useI18n } from '#web-admin/ui/i18n.tsx';
@@ -71,7 +71,7 @@ export function PlanWarnings({ id, plan }: { readonly id: string; readonly plan:
           title={t('programme.missing')}
           description={
             <>
-              {needsClinics && <Remedy fix={followUpHints.lacksClinics.en} path="departments/his/clinics" />}
+              {needsClinics && <Remedy fix={programmeHints.lacksClinics.en} path="departments/his/clinics" />}
               {remedies.map((one) => (
                 <Remedy key={one.fix} {...one} />
               ))}

@@ -1,7 +1,7 @@
 /** The form of a programme: who, when, what and how. */
 import { Form, Row } from 'antd';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { FOLLOW_UP_CHANNELS, PATIENT_TRIGGERS } from '#appliance/business/channels/programmes/model/codes.ts';
+import { PROGRAMME_CHANNELS, PATIENT_TRIGGERS } from '#appliance/business/channels/programmes/model/codes.ts';
 import { isClinical, needsClinician, stepsOf } from '#appliance/business/channels/programmes/model/plan.ts';
 import { manages } from '#appliance/business/channels/programmes/model/roles.ts';
 import { isSurvey, SURVEY_PREFIX } from '#appliance/business/channels/programmes/model/survey.ts';
@@ -37,15 +37,15 @@ function WhoFields({ hasDiagnoses }: { readonly hasDiagnoses: boolean }): ReactN
       <SelectField
         span={6}
         name="trigger"
-        label={t('followUp.trigger')}
+        label={t('programme.trigger')}
         extra={isList && t('programme.listHelp')}
-        options={codeOptions(t, 'followUpTrigger', PATIENT_TRIGGERS)}
+        options={codeOptions(t, 'programmeTrigger', PATIENT_TRIGGERS)}
       />
       {!isList && (
         <SelectField
           span={6}
           name="hisDepartments"
-          label={t('followUp.hisDepartments')}
+          label={t('programme.hisDepartments')}
           placeholder={t('programme.ownClinics')}
           options={clinics}
           notFoundContent={null}
@@ -56,8 +56,8 @@ function WhoFields({ hasDiagnoses }: { readonly hasDiagnoses: boolean }): ReactN
         <SelectField
           span={6}
           name="diagnoses"
-          label={t('followUp.diagnoses')}
-          extra={t('followUp.criteriaHelp')}
+          label={t('programme.diagnoses')}
+          extra={t('programme.criteriaHelp')}
           {...TYPED_TAGS}
         />
       )}
@@ -79,7 +79,7 @@ function SurveyRules(): ReactNode {
             <SelectField
               name={[at, 'channel']}
               aria-label={t('programme.how')}
-              options={codeOptions(t, 'followUpChannel.after', SURVEY_CHANNELS)}
+              options={codeOptions(t, 'programmeChannel.after', SURVEY_CHANNELS)}
             />
             <SelectField
               name={[at, 'departmentId']}
@@ -102,7 +102,7 @@ function Corrections({ inForce }: { readonly inForce: readonly Question[] }): Re
   const questions = Form.useWatch<readonly Question[] | undefined>('questions', { preserve: true }) ?? [];
   const options = questions.flatMap((question, at) => {
     const isReworded = findReworded(inForce, withOwnFields(question)) !== undefined;
-    return isReworded ? { value: question.id, label: t('followUp.question', { number: at + 1 }) } : [];
+    return isReworded ? { value: question.id, label: t('programme.question', { number: at + 1 }) } : [];
   });
   return (
     options.length > 0 && (
@@ -219,8 +219,8 @@ export function PlanForm({
         {hasPatients && <SelectField
           span={8}
           name="department"
-          label={t('followUp.department')}
-          extra={t('followUp.departmentHelp')}
+          label={t('programme.department')}
+          extra={t('programme.departmentHelp')}
           required
           options={namedOptions(departments, language)}
         />}
@@ -244,8 +244,8 @@ export function PlanForm({
         {hasPatients ? <><SelectField
           span={12}
           name="days"
-          label={t('followUp.days')}
-          extra={t('followUp.daysHelp')}
+          label={t('programme.days')}
+          extra={t('programme.daysHelp')}
           {...TYPED_TAGS}
         />
         <IntegerField
@@ -254,22 +254,22 @@ export function PlanForm({
           label={t('programme.everyDays')}
           placeholder={t('programme.once')}
         /></> : <IntegerField span={12} name="restDays" label={t('surveys.repeatAfterDays')} />}
-        <IntegerField span={6} name="validDays" label={t('followUp.validDays')} required />
+        <IntegerField span={6} name="validDays" label={t('programme.validDays')} required />
       </Row>
       <Section name="what" />
       {kind === 'satisfaction' && <OwnWording onChange={setNeedsApproval} />}
       {kind === 'survey' && <p className="hint">{t('surveys.editorHelp')}</p>}
       <Questions purpose={kind} />
       {plan.approved && <Corrections inForce={plan.approved.questions} />}
-      {hasPatients && <><IntegerField name="worryingScore" label={t('followUp.worryingScore')} />
+      {hasPatients && <><IntegerField name="worryingScore" label={t('programme.worryingScore')} />
       <Section name="how" />
       <Row gutter={16} align="bottom">
         <SelectField
           span={12}
           name="channels"
           mode="multiple"
-          label={t('followUp.channels')}
-          options={codeOptions(t, 'followUpChannel', FOLLOW_UP_CHANNELS)}
+          label={t('programme.channels')}
+          options={codeOptions(t, 'programmeChannel', PROGRAMME_CHANNELS)}
         />
         <CheckboxField span={12} name="reportsUnreached" label={t('programme.reportsUnreached')} />
       </Row></>}

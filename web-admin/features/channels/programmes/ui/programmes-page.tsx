@@ -63,7 +63,7 @@ function PlanState(props: { readonly plan: PlanView; readonly mayEdit: boolean; 
       {approved && (
         <label className="programme-switch">
           <Switch size="small" checked={plan.isEnrolling} disabled={isBusy || !mayEdit} onChange={setEnrolling} />{' '}
-          {t(isSurvey(draft) ? 'surveys.asking' : 'followUp.enrolling')}
+          {t(isSurvey(draft) ? 'surveys.asking' : 'programme.enrolling')}
         </label>
       )}
       {isSurvey(draft) && <SurveyWaits rules={draft.rules} />}
@@ -78,13 +78,13 @@ function PlanState(props: { readonly plan: PlanView; readonly mayEdit: boolean; 
       )}
       {needsApproval && (
         <Tag color="warning">
-          {t(needsClinician(draft) ? 'followUp.needsApproval' : 'campaignState.draft')}
+          {t(needsClinician(draft) ? 'programme.needsApproval' : 'campaignState.draft')}
         </Tag>
       )}
-      {lacksClinics && <Tag color="orange">{t('followUp.lacksClinics')}</Tag>}
+      {lacksClinics && <Tag color="orange">{t('programme.lacksClinics')}</Tag>}
       {obstacle !== null && (
         <div>
-          <Tag color="red">{t('followUp.blocked')}</Tag>{' '}
+          <Tag color="red">{t('programme.blocked')}</Tag>{' '}
           {fixText(language, { fix: OBSTACLE_HINTS[obstacle].en })}
         </div>
       )}
@@ -112,7 +112,7 @@ function usePlanRows(plans: readonly PlanView[], reload: () => void): readonly R
       progress: approved && !isSurvey(draft) && t('programme.following', { count: patients }),
       actions: mayEdit && (
         <>
-          {!isSurvey(draft) && <DialogButton {...button} label={t('followUp.review')}>
+          {!isSurvey(draft) && <DialogButton {...button} label={t('programme.review')}>
             {(close) => <PlanReview plan={plan} close={close} />}
           </DialogButton>}
           <DialogButton {...button} label={t('common.edit')}>
@@ -148,7 +148,7 @@ function campaignRow(t: Texts, campaign: ApiResponse<'GET /api/campaigns'>[numbe
       </Flex>
     ),
     progress: <ProgressBar campaign={campaign} />,
-    actions: <SmallButton href={`#/programmes/${id}`}>{t('followUp.review')}</SmallButton>,
+    actions: <SmallButton href={`#/programmes/${id}`}>{t('programme.review')}</SmallButton>,
   };
 }
 
@@ -184,7 +184,7 @@ function ProgrammeList(): ReactNode {
             <EnrolButton reload={reload} />
           )}
           {seesPlans && (
-            <SidePanelButton path="programmes/patients" title={t('followUp.patients')}>
+            <SidePanelButton path="programmes/patients" title={t('programme.patients')}>
               <Patients plans={(plans.data ?? []).filter(({ draft }) => !isSurvey(draft))} />
             </SidePanelButton>
           )}

@@ -1,7 +1,7 @@
 /** Takes the patient of an agent's task through the questionnaire. */
 import { Button, Form, Row } from 'antd';
 import type { ReactNode } from 'react';
-import type { FollowUpTask } from '#cluster/contracts/programmes.ts';
+import type { ProgrammeTask } from '#cluster/contracts/programmes.ts';
 import {
   choicesOf,
   kindOf,
@@ -18,7 +18,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSeatCommand } from '../../../telephony/agents/ui/use-seat-command.ts';
 
 interface TaskProps {
-  readonly task: FollowUpTask;
+  readonly task: ProgrammeTask;
   readonly reload: () => Promise<unknown>;
 }
 
@@ -32,30 +32,30 @@ function IdentityForm({ task: { id, hasTwin }, reload }: TaskProps): ReactNode {
     send(
       () => callApi('POST /api/programme-calls/:id/verify', { params: { id }, body }),
       ({ isVerified }) => {
-        if (!isVerified) form.setFields([{ name: 'digits', errors: [t('followUp.mismatch')] }]);
+        if (!isVerified) form.setFields([{ name: 'digits', errors: [t('programme.mismatch')] }]);
       },
     );
   return (
     <Form form={form} layout="vertical" requiredMark={false} onFinish={verify}>
-      {hasTwin && <Notice type="warning" title={t('followUp.twin')} />}
+      {hasTwin && <Notice type="warning" title={t('programme.twin')} />}
       <Row>
         <TextField
           span={12}
           name="digits"
-          label={t('followUp.proof')}
-          extra={t('followUp.proofHelp')}
+          label={t('programme.proof')}
+          extra={t('programme.proofHelp')}
           required
           autoComplete="off"
         />
       </Row>
       {notice}
-      <SubmitButton loading={isBusy}>{t('followUp.verify')}</SubmitButton>
+      <SubmitButton loading={isBusy}>{t('programme.verify')}</SubmitButton>
     </Form>
   );
 }
 
 function QuestionForm(
-  props: TaskProps & { readonly question: NonNullable<FollowUpTask['question']> },
+  props: TaskProps & { readonly question: NonNullable<ProgrammeTask['question']> },
 ): ReactNode {
   const { task, question, reload } = props;
   const { t, language } = useI18n();
@@ -85,7 +85,7 @@ function QuestionForm(
       )}
       {options.length > 0 && <RadioField name="value" label={label} required vertical options={options} />}
       {notice}
-      <SubmitButton loading={isBusy}>{t('followUp.submit')}</SubmitButton>
+      <SubmitButton loading={isBusy}>{t('programme.submit')}</SubmitButton>
     </Form>
   );
 }
@@ -96,10 +96,10 @@ function EmergencyNotice(): ReactNode {
   const [, send] = useSeatCommand();
   const escalate = (
     <Button danger type="primary" onClick={() => send({ kind: 'emergency' })}>
-      {t('followUp.escalate')}
+      {t('programme.escalate')}
     </Button>
   );
-  return <Notice type="error" title={t('followUpStep.emergency')} action={escalate} />;
+  return <Notice type="error" title={t('programmeStep.emergency')} action={escalate} />;
 }
 
 function CurrentStep({ task, reload }: TaskProps): ReactNode {
@@ -107,7 +107,7 @@ function CurrentStep({ task, reload }: TaskProps): ReactNode {
   const { step, question } = task;
   if (step === 'identify') return <IdentityForm task={task} reload={reload} />;
   if (step === 'emergency') return <EmergencyNotice />;
-  if (step !== 'question') return <Notice type={TONES[step]} title={t(`followUpStep.${step}`)} />;
+  if (step !== 'question') return <Notice type={TONES[step]} title={t(`programmeStep.${step}`)} />;
   return question && <QuestionForm task={task} question={question} reload={reload} />;
 }
 

@@ -60,27 +60,27 @@ export function withOwnFields({
 function EffectFields({ at, purpose, row }: QuestionProps & { readonly row: number }): ReactNode {
   const t = useTexts();
   const later = useQuestions()
-    .map(({ id }, index) => ({ value: id, label: t('followUp.question', { number: index + 1 }) }))
+    .map(({ id }, index) => ({ value: id, label: t('programme.question', { number: index + 1 }) }))
     .slice(at + 1);
   const levels = ANSWER_LEVELS.filter((one) => purpose === 'clinical' || one !== 'emergency');
   const level = (
     <SelectField
       name={[row, 'level']}
-      aria-label={t('followUp.level')}
-      options={codeOptions(t, 'followUpLevel', levels)}
+      aria-label={t('programme.level')}
+      options={codeOptions(t, 'programmeLevel', levels)}
     />
   );
   if (purpose === 'survey') return level;
   return (
     <Flex gap={8} className="programme-rules">
-      <IntegerField name={[row, 'score']} prefix={t('followUp.score')} aria-label={t('followUp.score')} />
+      <IntegerField name={[row, 'score']} prefix={t('programme.score')} aria-label={t('programme.score')} />
       {level}
       <SelectField
         name={[row, 'next']}
         allowClear
-        aria-label={t('followUp.then')}
-        placeholder={t('followUp.nextQuestion')}
-        options={[...later, { value: END, label: t('followUp.end') }]}
+        aria-label={t('programme.then')}
+        placeholder={t('programme.nextQuestion')}
+        options={[...later, { value: END, label: t('programme.endOfQuestionnaire') }]}
       />
     </Flex>
   );
@@ -114,20 +114,20 @@ function AnswerFields({ at, purpose }: QuestionProps): ReactNode {
   const t = useTexts();
   const kind = useQuestions()[at]?.kind;
   if (kind === 'comment')
-    return purpose === 'clinical' && <span className="hint">{t('followUp.freeText')}</span>;
+    return purpose === 'clinical' && <span className="hint">{t('programme.freeText')}</span>;
   const prompt = purpose === 'survey' && <PromptField at={at} />;
   if (kind === 'choice')
     return (
-      <FormRows name={[at, 'options']} add="followUp.addOption" fresh={NO_EFFECT}>
+      <FormRows name={[at, 'options']} add="programme.addOption" fresh={NO_EFFECT}>
         {(row) => (
           <>
             <TextField
               name={[row, 'texts', 'zh']}
               notBlank
               prefix={row + 1}
-              {...named(t('followUp.option'))}
+              {...named(t('programme.option'))}
             />
-            <TextField name={[row, 'texts', 'en']} {...named(t('followUp.inEnglish'))} />
+            <TextField name={[row, 'texts', 'en']} {...named(t('programme.inEnglish'))} />
             <EffectFields at={at} purpose={purpose} row={row} />
           </>
         )}
@@ -179,14 +179,14 @@ export function Questions({ purpose }: Pick<QuestionProps, 'purpose'>): ReactNod
                 <SelectField
                   name={[at, 'kind']}
                   prefix={<span className="hint">{at + 1}.</span>}
-                  aria-label={t('followUp.question', { number: at + 1 })}
+                  aria-label={t('programme.question', { number: at + 1 })}
                   options={codeOptions(t, 'questionKind', KINDS[purpose])}
                 />
-                <TextField name={[at, 'texts', 'zh']} notBlank {...named(t('followUp.inChinese'))} />
-                <TextField name={[at, 'texts', 'en']} {...named(t('followUp.inEnglish'))} />
+                <TextField name={[at, 'texts', 'zh']} notBlank {...named(t('programme.inChinese'))} />
+                <TextField name={[at, 'texts', 'en']} {...named(t('programme.inEnglish'))} />
                 <SmallButton
                   icon={<ArrowUpOutlined />}
-                  aria-label={t('followUp.moveUp')}
+                  aria-label={t('programme.moveUp')}
                   disabled={at === 0}
                   onClick={() => move(at, at - 1)}
                 />
@@ -200,7 +200,7 @@ export function Questions({ purpose }: Pick<QuestionProps, 'purpose'>): ReactNod
             </Card>
           ))}
           <SmallButton icon={<PlusOutlined aria-hidden />} className="gap-below" onClick={() => add(fresh())}>
-            {t('followUp.addQuestion')}
+            {t('programme.addQuestion')}
           </SmallButton>
         </>
       )}

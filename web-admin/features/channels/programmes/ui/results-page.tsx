@@ -200,7 +200,7 @@ function ReachCard({ reach }: Pick<Results, 'reach'>): ReactNode {
       <Flex wrap gap={48} className="gap-below">
         <Statistic title={t('results.due')} value={total('due')} />
         <Statistic title={t('results.responseRate')} value={shareText(total('answered') / total('due'))} />
-        <Statistic title={t('followUp.completion')} value={shareText(total('completed') / total('due'))} />
+        <Statistic title={t('programme.completion')} value={shareText(total('completed') / total('due'))} />
       </Flex>
       <DataTable<Results['reach'][number]>
         rows={reach}
@@ -301,7 +301,7 @@ export default function ResultsPage(): ReactNode {
         <DemoTag />
         <Flex wrap gap={8}>
           <Select
-            aria-label={t('followUp.plan')}
+            aria-label={t('programme.plan')}
             popupMatchSelectWidth={false}
             value={id ?? null}
             options={options}

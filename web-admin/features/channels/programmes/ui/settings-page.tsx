@@ -3,12 +3,12 @@ import { Card, Form, Row } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import {
-  FOLLOW_UP_SETTERS,
+  PROGRAMME_SETTERS,
   PLAN_MANAGERS,
   SURVEY_VIEWERS,
 } from '#appliance/business/channels/programmes/model/roles.ts';
 import type {
-  FollowUpSettings,
+  ProgrammeSettings,
   SurveySettingsView,
 } from '#appliance/business/channels/programmes/schemas.ts';
 import type { SurveySettings } from '#cluster/schema/surveys.ts';
@@ -24,13 +24,13 @@ import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { PublicAddressField } from '../../public-address/ui/address-field.tsx';
 import { SurveyFields } from './survey-fields.tsx';
 
-type Values = FollowUpSettings & SurveySettings;
+type Values = ProgrammeSettings & SurveySettings;
 
 const PLAN_FIELDS = ['publicUrl', 'templateId', 'fromHour', 'toHour'] as const;
 
 function PlanFields(): ReactNode {
   const t = useTexts();
-  const sms = useApi('GET /api/sms/settings', { enabled: useHasRole(...FOLLOW_UP_SETTERS) });
+  const sms = useApi('GET /api/sms/settings', { enabled: useHasRole(...PROGRAMME_SETTERS) });
   const templates = (sms.data?.settings.templates ?? [])
     .filter(({ text }) => /\{(link|token)\}|\/f\/\{code\}/.test(text))
     .map(({ id, name }) => ({ value: id, label: name }));
@@ -40,13 +40,13 @@ function PlanFields(): ReactNode {
       <SelectField
         span={6}
         name="templateId"
-        label={t('followUp.template')}
+        label={t('programme.template')}
         allowClear
-        placeholder={t('followUp.builtInText')}
+        placeholder={t('programme.builtInText')}
         options={templates}
       />
-      <IntegerField span={5} name="fromHour" label={t('followUp.fromHour')} />
-      <IntegerField span={5} name="toHour" label={t('followUp.toHour')} />
+      <IntegerField span={5} name="fromHour" label={t('programme.fromHour')} />
+      <IntegerField span={5} name="toHour" label={t('programme.toHour')} />
     </Row>
   );
 }
@@ -83,7 +83,7 @@ function SettingsForm(props: {
       version={0}
       save={save}
       reload={reload}
-      savedText={t('followUp.saved')}
+      savedText={t('programme.saved')}
     >
       {plans && (
         <Card size="small" className="gap-below" title={t('programme.planSettings')}>
@@ -103,7 +103,7 @@ export default function SettingsPage(): ReactNode {
   const t = useTexts();
   const mayEdit = useHasRole(...OPERATOR_ROLES);
   // A user who can save sees only what they may change.
-  const seesPlans = useHasRole(...(mayEdit ? FOLLOW_UP_SETTERS : PLAN_MANAGERS));
+  const seesPlans = useHasRole(...(mayEdit ? PROGRAMME_SETTERS : PLAN_MANAGERS));
   const plans = useApi('GET /api/programme-settings', { enabled: seesPlans });
   const surveys = useApi('GET /api/programme-links', { enabled: useHasRole(...SURVEY_VIEWERS) });
   const queries = [plans, surveys].filter(({ isEnabled }) => isEnabled);

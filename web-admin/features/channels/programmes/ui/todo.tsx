@@ -37,10 +37,10 @@ export function ProgrammesTodo(): ReactNode {
       <UnreachableTodo />
       <CampaignsTodo />
       {(mayApprove || mayMap) && (
-        <QueryTodo path="programmes" text={t('followUp.blockedTodo')} query={blocked} />
+        <QueryTodo path="programmes" text={t('programme.blockedTodo')} query={blocked} />
       )}
-      {mayApprove && <QueryTodo path="programmes" text={t('followUp.toApprove')} query={toApprove} />}
-      {mayMap && <QueryTodo path="programmes" text={t('followUp.toMap')} query={toMap} />}
+      {mayApprove && <QueryTodo path="programmes" text={t('programme.toApprove')} query={toApprove} />}
+      {mayMap && <QueryTodo path="programmes" text={t('programme.toMap')} query={toMap} />}
     </>
   );
 }

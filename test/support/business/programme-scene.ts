@@ -7,7 +7,7 @@ import { needsClinician } from '#appliance/business/channels/programmes/model/pl
 import type { EnrolmentSummary, Plan, PlanView } from '#appliance/business/channels/programmes/schemas.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { OutboundCall } from '#cluster/contracts/dialer.js';
-import type { FOLLOW_UP_PAGE_CONTRACT, FollowUpCallContract } from '#cluster/contracts/programmes.js';
+import type { PROGRAMME_PAGE_CONTRACT, ProgrammeCallContract } from '#cluster/contracts/programmes.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { findFreePortRange } from '../free-port.js';
 import { inboundOn, openHl7Adapter, TIME_ZONE } from '../his/hl7-peer.js';
@@ -46,7 +46,7 @@ export const SATISFACTION: Plan = {
 };
 export const HYPERTENSION: Plan = { ...EXAMPLE_PLANS.get('example-hypertension')!, department: 'reception' };
 
-export class FollowUpScene {
+export class ProgrammeScene {
   readonly nodes: CampaignScene;
   readonly #panel: OpenedPanel;
   readonly #feeds: Socket[] = [];
@@ -62,10 +62,10 @@ export class FollowUpScene {
    * @param given A panel on the same store. It must not have served an earlier scene: each scene empties the store and
    *   starts at the same time, so that panel could refuse the new settings as a replay.
    */
-  static async open(t: TestContext, store: StorePort, given?: OpenedPanel): Promise<FollowUpScene> {
+  static async open(t: TestContext, store: StorePort, given?: OpenedPanel): Promise<ProgrammeScene> {
     const nodes = await CampaignScene.open(t, store);
     const panel = given ?? (await openTicketPanel(t, store));
-    const scene = new FollowUpScene(nodes, panel);
+    const scene = new ProgrammeScene(nodes, panel);
     const { a, b, his } = nodes.site;
     await store.execute(
       [['DELETE FROM tickets'], ["DELETE FROM calls WHERE call_id GLOB 'nurse-*'"]],
@@ -211,7 +211,7 @@ export class FollowUpScene {
     let hidden = {};
     return async (fields, node = this.nodes.site.b) => {
       const body = new URLSearchParams({ ...hidden, ...fields }).toString();
-      const client = clientOf<typeof FOLLOW_UP_PAGE_CONTRACT>(node.business.publicMethods);
+      const client = clientOf<typeof PROGRAMME_PAGE_CONTRACT>(node.business.publicMethods);
       const { status, html } = await client('followUpPage', { token, body, language: 'en' });
       const inputs = [...html.matchAll(/type="hidden" name="(\w+)" value="([^"]*)"/g)];
       if (status !== 503) hidden = Object.fromEntries(inputs.map(([, name = '', value]) => [name, value]));
@@ -232,7 +232,7 @@ export class FollowUpScene {
     const line = { hospital: { name: '示范医院', number: '' }, canListen: false, isLineNeeded: false };
     let dialogue = '';
     return async (digits, node = this.nodes.site.b) => {
-      const client = clientOf<FollowUpCallContract>(node.business.callMethods);
+      const client = clientOf<ProgrammeCallContract>(node.business.callMethods);
       const turns = [];
       for (const text of digits === undefined ? ['', '1', '1'] : [digits]) {
         const input = { kind: text === '' ? 'resume' : 'keys', text } as const;
