@@ -167,11 +167,11 @@ spec('contacts', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(idsOf(await agent<Found>('GET', 'contacts/national/related')), 'local');
   });
 
-  it('show a rating only to the supervisors of its department', async () => {
+  it('show a rating only to a duty manager outside its department', async () => {
     const read = (user: User) => user<{ response: { score: number } | null }>('GET', 'contacts/call/survey');
-    assert.is((await read(supervisor)).response?.score, 4);
-    assert.is((await read(outsider)).response, null);
-    assert.is((await read(agent)).httpStatus, 403);
+    assert.is((await read(await panel.user(['dutyManager']))).response?.score, 4);
+    assert.is((await read(await panel.user(['dutyManager'], ['reception']))).response, null);
+    for (const user of [supervisor, outsider, agent]) assert.is((await read(user)).httpStatus, 403);
     assert.equal(audited('surveyResponsesRead'), ['call']);
   });
 
