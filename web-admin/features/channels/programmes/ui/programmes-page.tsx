@@ -66,7 +66,7 @@ function PlanState(props: { readonly plan: PlanView; readonly mayEdit: boolean; 
           {t(isSurvey(draft) ? 'surveys.asking' : 'programme.enrolling')}
         </label>
       )}
-      {isSurvey(draft) && <SurveyWaits rules={draft.rules} />}
+      {isSurvey(draft) && <SurveyWaits rules={draft.rules ?? []} />}
       {approved && !plan.isEnrolling && plan.patients > 0 && (
         <ConfirmButton
           danger
