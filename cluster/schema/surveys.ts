@@ -30,7 +30,9 @@ const LinksSchema = Type.Object(
         description: requestHints.optionalCertificate.en,
       }),
     ),
-    templateId: Type.Optional(Type.String({ minLength: 1, maxLength: 64, description: requestHints.existingTemplate.en })),
+    templateId: Type.Optional(
+      Type.String({ minLength: 1, maxLength: 64, description: requestHints.existingTemplate.en }),
+    ),
     fromHour: count(0, 23),
     toHour: count(1, 24),
   },

@@ -76,6 +76,7 @@ spec('programmes in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await ui.row('门诊满意度').getByRole('switch', { checked: true }).waitFor();
     await chooseTemplate(page, '住院满意度');
     await see('请勿在题目中提及病情');
+    assert.not.match(await page.locator('.ant-modal').last().innerText(), '未经临床审核');
     await ui.choose('低分受理科室', '总机');
     await inspect('form.zh-CN');
     await ui.click('添加题目');
@@ -118,6 +119,7 @@ spec('programmes in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await ui.row(/高血压.*随访中 2 人/).waitFor();
     await scene.untilToken(listed);
     await inspect('list.zh-CN');
+    assert.not.match(await page.locator('body').innerText(), /入组|Day \d|satisfaction|Hypertension/);
   });
 
   it("lets a supervisor write a plan for a clinician's approval, and a nurse take a patient through it", async () => {

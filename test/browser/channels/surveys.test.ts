@@ -66,7 +66,12 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
   }
 
   async function start(): Promise<void> {
-    await pages.submit('**/api/programmes/survey.*/start', () => click('Save and start'));
+    const saved = pages.page.waitForResponse('**/api/programmes/survey.*');
+    await pages.submit('**/api/programmes/survey.*/start', async () => {
+      await click('Save and start');
+      const response = await saved;
+      if (!response.ok()) throw new Error(await response.text());
+    });
   }
 
   before({ deadlineMs: 120_000 }, async (t) => {

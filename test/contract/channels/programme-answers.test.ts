@@ -143,7 +143,11 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
 
   it('are asked on the days of a new version, and go to its department, also for a patient who was enrolled before', async (t) => {
     const scene = await ProgrammeScene.open(t, store);
-    const plan = { channels: ['link'], questions: [systolic(180)], worryingScore: undefined } as unknown as Plan;
+    const plan = {
+      channels: ['link'],
+      questions: [systolic(180)],
+      worryingScore: undefined,
+    } as unknown as Plan;
     await scene.approve({ ...plan, days: [2, 14] });
     await scene.sendAdt('A03', WANG);
     const untilContacts = (wanted: string) =>
@@ -170,12 +174,23 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
     assert.is((await json<EnrolmentSummary[]>(nurse('enrolments/search', {}))).length, 1);
   });
 
+  it('to a choice without scores are counted, and have no average', async (t) => {
+    const scene = await ProgrammeScene.open(t, store);
+    const options = ['早上', '晚上'].map((zh) => ({ texts: { zh }, score: 0, level: 'normal' as const }));
+    await scene.approve(asking({ id: 'time', kind: 'choice', texts: { zh: '您何时服药？' }, options }));
+    await enrol(scene, people(5));
+    for (const one of people(5)) await respond(scene, one, '2');
+    const { average, counts } = (await readResults(scene, 'heart')).questions[0]!;
+    assert.equal([average, counts], [null, [{ value: 2, count: 5 }]]);
+  });
+
   it('are not asked of a listed patient who is in hospital, and the nurse is told so', async (t) => {
     const scene = await ProgrammeScene.open(t, store);
     await scene.approve(asking(TAKES));
     await scene.sendAdt('A01', WANG);
     const nurse = await scene.user('agent');
-    const add = async () => (await nurse('programmes/heart/patients', { patientId: WANG.id, name: WANG.name })).body;
+    const add = async () =>
+      (await nurse('programmes/heart/patients', { patientId: WANG.id, name: WANG.name })).body;
     assert.match(await add(), 'Is in hospital');
     await scene.sendAdt('A03', WANG);
     assert.is(await add(), '{"isNew":true}');

@@ -29,7 +29,8 @@ const [SILENT, ANSWERS, OPTS_OUT, DIES, UNREPLICATED, LATER] = PEOPLE as [
 ];
 
 const read = (store: StorePort, statement: Statement) => store.query(statement, 'weak', DEADLINE_MS);
-const countLinks = (scene: ProgrammeScene): string => PEOPLE.map((one) => scene.tokensOf(one).length).join('');
+const countLinks = (scene: ProgrammeScene): string =>
+  PEOPLE.map((one) => scene.tokensOf(one).length).join('');
 
 /** Four patients are discharged at night into a programme that sends a link, and calls on the next day. */
 async function discharge(scene: ProgrammeScene): Promise<void> {

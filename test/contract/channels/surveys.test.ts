@@ -111,7 +111,9 @@ async function open(t: TestContext, links: Partial<SurveySettings['links']> = {}
     const known = (await listOf<PlanView>(manager, 'programmes')).find((one) => one.id === id);
     const { draft = STANDARD_SURVEY, revision = 0 } = known ?? {};
     const saved = await user('POST', `programmes/${id}`, { ...draft, ...change, revision });
-    const { error } = saved.error ? saved : await user('POST', `programmes/${id}/start`, { revision: revision + 1 });
+    const { error } = saved.error
+      ? saved
+      : await user('POST', `programmes/${id}/start`, { revision: revision + 1 });
     if (error !== undefined) throw new Error(JSON.stringify(error));
   };
   await setLinks({ url: 'https://chat.example.org', fromHour: 0, toHour: 24, ...links });
@@ -455,7 +457,9 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
     assert.equal([await reachOf('supervisor'), await reachOf('dutyManager')], [[[2, 1]], [[3, 2]]]);
     assert.is((await read('agent', results)).statusCode, 403);
     const responseOf = async (contactId: string, departments: string[]) =>
-      (await read('dutyManager', `contacts/${contactId}/survey`, departments)).json<{ response: Row | null }>().response;
+      (await read('dutyManager', `contacts/${contactId}/survey`, departments)).json<{
+        response: Row | null;
+      }>().response;
     assert.is((await read('supervisor', 'contacts/c1/survey')).statusCode, 403);
     assert.is(await responseOf('c1', ['reception']), null);
     assert.is((await responseOf('c3', ['reception']))?.['ticketId'], null);
@@ -480,7 +484,9 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
 
   it('shows a rated department closed months without the calls, and the others each answer on the same day', async (t) => {
     const { scene, panel, addCalls, readLinks, visit, until } = await open(t);
-    await addCalls(...[1, 2, 3, 4, 5].map((at) => ({ id: `c${String(at)}`, number: `+861380013801${String(at)}` })));
+    await addCalls(
+      ...[1, 2, 3, 4, 5].map((at) => ({ id: `c${String(at)}`, number: `+861380013801${String(at)}` })),
+    );
     for (const link of await readLinks(5)) await visit(link, 'q0=4&q2=ok');
     await until('SELECT COUNT(*) FROM programme_figures', ['5']);
     const [from, to] = lastDays(1, scene.a.clock.wallMs(), 'Asia/Shanghai');
@@ -511,7 +517,12 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
     const statusOf = async (user: User) => (await user('GET', 'tickets/survey-c1')).httpStatus;
     assert.equal([await statusOf(manager), await statusOf(supervisor)], [200, 404]);
     assert.match(JSON.stringify(await manager('GET', 'tasks')), 'Low survey score');
-    const moved = await manager('POST', 'tickets/survey-c1/steps', { step: 'dispatch', text: '', department: 'pharmacy', revision: 1 });
+    const moved = await manager('POST', 'tickets/survey-c1/steps', {
+      step: 'dispatch',
+      text: '',
+      department: 'pharmacy',
+      revision: 1,
+    });
     assert.is(moved.error, undefined);
 
     const rules = [{ channel: 'call', departmentId: 'complaints', percent: 100 }] as const;
@@ -521,16 +532,28 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
 
   it('continues the results of a question after a spelling correction, and not after a rewording', async (t) => {
     const { scene, manager, addCalls, until, configure } = await open(t);
-    for (const [at, [zh, corrections]] of ([['您满义吗？', []], ['您满意吗？', ['overall']], ['您等得久吗？', []]] as const).entries()) {
+    for (const [at, [zh, corrections]] of (
+      [
+        ['您满义吗？', []],
+        ['您满意吗？', ['overall']],
+        ['您等得久吗？', []],
+      ] as const
+    ).entries()) {
       await configure({ questions: [{ ...STANDARD_SURVEY.questions[0]!, texts: { zh } }], corrections });
       await addCalls({ id: `c${String(at)}`, survey: { answers: 'overall=4', exit: 'callerHungUp' } });
       await until('SELECT COUNT(*) FROM programme_figures', [String(at + 1)]);
     }
     const [from, to] = lastDays(2, scene.a.clock.wallMs(), 'Asia/Shanghai');
-    const { questions } = await manager<Results>('GET', `programmes/survey.standard/results?from=${from}&to=${to}`);
+    const { questions } = await manager<Results>(
+      'GET',
+      `programmes/survey.standard/results?from=${from}&to=${to}`,
+    );
     assert.equal(
       questions.map(({ question, answers }) => [question.texts.zh, answers]),
-      [['您等得久吗？', 1], ['您满意吗？', 2]],
+      [
+        ['您等得久吗？', 1],
+        ['您满意吗？', 2],
+      ],
     );
   });
 
@@ -538,8 +561,15 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
     const { scene, manager, configure } = await open(t);
     const rules = [{ channel: 'call', percent: 100 }] as const;
     const plan = async () =>
-      JSON.stringify(await scene.a.business.callMethods['planCallSurvey']!({ callId: 'c', departmentId: 'reception', number: '' }));
-    const setRunning = (isEnrolling: boolean) => manager('POST', 'programmes/survey.standard/enrolling', { isEnrolling });
+      JSON.stringify(
+        await scene.a.business.callMethods['planCallSurvey']!({
+          callId: 'c',
+          departmentId: 'reception',
+          number: '',
+        }),
+      );
+    const setRunning = (isEnrolling: boolean) =>
+      manager('POST', 'programmes/survey.standard/enrolling', { isEnrolling });
     await configure({ rules });
     await assertRejects(configure({ rules }, 'survey.second'), /rules\.0\.departmentId/);
     await assertRejects(configure({ rules }, 'second'), /trigger/);

@@ -227,9 +227,7 @@ spec('numbers with the same last digits', { deadlineMs: 60_000 }, (it, before) =
       patientRef: null,
     } as const;
     await store.write(responses.planOffer({ ...contact, contactId: 'old', phone: MOBILE }, survey, START));
-    const offers = ['13182345678', ...SIMILAR].map((phone) =>
-      responses.findSurvey({ ...contact, phone }),
-    );
+    const offers = ['13182345678', ...SIMILAR].map((phone) => responses.findSurvey({ ...contact, phone }));
     assert.equal(
       (await Promise.all(offers)).map((one) => one?.id),
       [undefined, survey.id, survey.id, survey.id],

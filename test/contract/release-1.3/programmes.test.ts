@@ -1,9 +1,5 @@
 /** The plans, surveys and answers of a 1.3 site are programmes with results after the upgrade. See README.md. */
-import type {
-  ContactView,
-  PlanView,
-  Results,
-} from '#appliance/business/channels/programmes/schemas.js';
+import type { ContactView, PlanView, Results } from '#appliance/business/channels/programmes/schemas.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { BusinessNode } from '#test/support/business/business-node.js';

@@ -49,7 +49,10 @@ spec('the programmes of an upgraded 1.4 site', { deadlineMs: 90_000 }, (it) => {
     const before = await query('SELECT * FROM follow_up_figures');
 
     await applyMigrations(store, options);
-    await store.execute([["INSERT INTO operations VALUES ('u', 'upgrade', 'running', 1, 1, '{}')"]], DEADLINE_MS);
+    await store.execute(
+      [["INSERT INTO operations VALUES ('u', 'upgrade', 'running', 1, 1, '{}')"]],
+      DEADLINE_MS,
+    );
     const node = new BusinessNode(t, store, async () => new FakeHis().createAdapter(false), dataKey);
     node.clock.shiftMs = wallMs - Date.now();
     await waitFor('the answers are counted', async () => {
@@ -59,32 +62,34 @@ spec('the programmes of an upgraded 1.4 site', { deadlineMs: 90_000 }, (it) => {
     });
 
     const manager = await (await openTicketPanel(t, store, { dataKey })).user(['dutyManager']);
-    const assertResults = async (): Promise<void> => { for (const [id, expected] of Object.entries(results)) {
-      const read = <T>(what: string) => manager<T>('GET', `programmes/${id}/${what}?from=${day}&to=${day}`);
-      const { reach, questions, rankings } = await read<Results>('results');
-      const remarks = Object.values(await read<Remark[]>('remarks')) as readonly Partial<Remark>[];
-      assert.equal(
-        {
-          reach,
-          questions: questions.map(({ question, answers, average, counts }) => ({
-            text: question.texts.zh,
-            answers,
-            average,
-            counts,
-          })),
-          rankings,
-          remarks: remarks.flatMap(({ text }) => text ?? []),
-        },
-        expected,
-      );
-    } };
+    const assertResults = async (): Promise<void> => {
+      for (const [id, expected] of Object.entries(results)) {
+        const read = <T>(what: string) => manager<T>('GET', `programmes/${id}/${what}?from=${day}&to=${day}`);
+        const { reach, questions, rankings } = await read<Results>('results');
+        const remarks = Object.values(await read<Remark[]>('remarks')) as readonly Partial<Remark>[];
+        assert.equal(
+          {
+            reach,
+            questions: questions.map(({ question, answers, average, counts }) => ({
+              text: question.texts.zh,
+              answers,
+              average,
+              counts,
+            })),
+            rankings,
+            remarks: remarks.flatMap(({ text }) => text ?? []),
+          },
+          expected,
+        );
+      }
+    };
     const readSurvey = async () =>
       (Object.values(await manager<PlanView[]>('GET', 'programmes')) as Partial<PlanView>[]).find(
         ({ id }) => id === 'survey.standard',
       )!.draft;
     const MIGRATED = "SELECT 1 FROM follow_up_plans WHERE id = 'survey.standard'";
     const readDocument = async () =>
-      (JSON.parse((await node.admin.settingsVersions.findActiveAtLeader('surveys'))!.json) as object);
+      JSON.parse((await node.admin.settingsVersions.findActiveAtLeader('surveys'))!.json) as object;
 
     // A rollback must find what release 1.4 has left.
     await assertResults();

@@ -260,7 +260,10 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
         'GET',
         'reports/contacts?first=2026-05-04&last=2026-05-04',
       );
-      return [/"(ratings|satisfied|ratingSum)":[1-9]/.test(report), contacts.some(({ score }) => score !== null)];
+      return [
+        /"(ratings|satisfied|ratingSum)":[1-9]/.test(report),
+        contacts.some(({ score }) => score !== null),
+      ];
     };
     assert.equal(await readRatings(manager), [true, true]);
     for (const role of ['supervisor', 'dutyManager'])

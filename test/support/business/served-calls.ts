@@ -1,5 +1,9 @@
 /** Calls that an agent has served, and the survey links that follow them. */
-import { readSurveySettings, saveSurveySettings, storeSurvey } from '#appliance/business/channels/programmes/index.js';
+import {
+  readSurveySettings,
+  saveSurveySettings,
+  storeSurvey,
+} from '#appliance/business/channels/programmes/index.js';
 import { STANDARD_SURVEY } from '#appliance/business/channels/programmes/model/inherited-surveys.js';
 import { encryptCallNumbers } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';

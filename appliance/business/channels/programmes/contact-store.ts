@@ -107,7 +107,8 @@ const COLUMNS = Object.entries(CHANGEABLE) as [keyof typeof CHANGEABLE, string][
 
 const IN_FORCE = 'IFNULL((SELECT version_id FROM follow_up_plans WHERE id = e.plan_id), e.version_id)';
 /** Release 1.4 asks in the words of the enrolment's version, and a patient may continue on its node during an upgrade. */
-const IS_UNSTARTED = `sealed IS NULL AND state IN ('scheduled', 'open') AND NOT EXISTS (${RUNNING_UPGRADE})` as const;
+const IS_UNSTARTED =
+  `sealed IS NULL AND state IN ('scheduled', 'open') AND NOT EXISTS (${RUNNING_UPGRADE})` as const;
 /** CROSS JOIN makes SQLite start from the index of the contacts. */
 const SELECT = `SELECT c.id, enrolment_id AS enrolmentId, revision, c.day, opens_wall_ms AS opensWallMs,
     expires_wall_ms AS expiresWallMs, sealed, state, step, channel, problem, delivery_id AS deliveryId, deferrals,
@@ -215,7 +216,11 @@ export class ContactStore {
       const answers = stored.map((one) => (one.score === undefined ? judgeAnswer(asked, one) : one));
       const isOver = row.state !== 'scheduled' && row.state !== 'open';
       const plan = composePlan(enrolled, asked, inForce, isOver);
-      contacts.push({ ...row, answers, plan: { ...plan, department, enrollingDepartment: enrolled.department } });
+      contacts.push({
+        ...row,
+        answers,
+        plan: { ...plan, department, enrollingDepartment: enrolled.department },
+      });
     }
     return contacts;
   }

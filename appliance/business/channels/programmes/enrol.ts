@@ -228,7 +228,9 @@ async function handleBatch(
   const readFacts = await openFacts(parts, changed);
   const planRunning = (enrolment: Enrolment): readonly Statement[] => {
     const recurs = enrolment.plan.everyDays !== undefined;
-    const newer = revised.find((one) => one.planId === enrolment.planId && one.versionId !== enrolment.versionId);
+    const newer = revised.find(
+      (one) => one.planId === enrolment.planId && one.versionId !== enrolment.versionId,
+    );
     const move = newer === undefined ? [] : planMove(parts, enrolment, newer);
     // The triggers that continue and end a recurring enrolment read its own version.
     if (newer !== undefined && recurs === (newer.plan.everyDays !== undefined))

@@ -172,7 +172,8 @@ export async function restartEnrolment(context: DataContext, actor: Actor, id: s
     id,
     nowWallMs,
   ]);
-  if (possible.length === 0) throw badField('id', 'cannot be started again', programmeHints.notRestartable.en);
+  if (possible.length === 0)
+    throw badField('id', 'cannot be started again', programmeHints.notRestartable.en);
   await context.store.write(planRestart(id, nowWallMs));
   return patientRef;
 }

@@ -29,7 +29,11 @@ interface InForce {
 }
 
 /** The department of a satisfaction programme decides which departments an answer rates, so it stays. */
-export function planMove({ clock }: ProgrammeParts, { id }: Enrolment, { plan }: InForce): readonly Statement[] {
+export function planMove(
+  { clock }: ProgrammeParts,
+  { id }: Enrolment,
+  { plan }: InForce,
+): readonly Statement[] {
   return isClinical(plan) ? [[MOVE, plan.department, nowOf(clock), id]] : [];
 }
 

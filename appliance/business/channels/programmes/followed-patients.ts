@@ -82,8 +82,11 @@ export class FollowedPatients {
       this.listEncounters(patient),
     ]);
     const enrolling = { ...plan, department: plan.enrollingDepartment ?? plan.department };
-    return listAnchors({ clinicMap, encounters }, { plan: enrolling, day: anchorDay }, this.#context.timeZone)[0]
-      ?.encounter;
+    return listAnchors(
+      { clinicMap, encounters },
+      { plan: enrolling, day: anchorDay },
+      this.#context.timeZone,
+    )[0]?.encounter;
   }
 
   /** Lists the clinics and wards of the patient's stays, visits and appointments. */

@@ -149,7 +149,9 @@ async function findObstacle(context: ServiceContext, plan: Plan): Promise<Obstac
 
 async function findRow(context: ServiceContext, id: string): Promise<PlanRow | undefined> {
   const [row] = await context.store.read([`${PLANS} WHERE p.id = ?`, id]);
-  return row ?? (isSurveyId(id) ? (await listInheritedRows(context)).find((one) => one.id === id) : undefined);
+  return (
+    row ?? (isSurveyId(id) ? (await listInheritedRows(context)).find((one) => one.id === id) : undefined)
+  );
 }
 
 /** @throws PANEL_NOT_FOUND, also for a plan of another department. */
@@ -205,27 +207,39 @@ export async function listPlans(context: ServiceContext, actor: Actor): Promise<
   const views = [...stored, ...inherited.filter(({ id }) => stored.every((row) => row.id !== id))]
     .filter((row) => maySee(actor, row))
     .toSorted((a, b) => Number(isSurveyId(a.id)) - Number(isSurveyId(b.id)))
-    .map(async ({ id, revision, draft, authors, content, version, approvedBy, approvedWallMs, isEnrolling }) => ({
-      id,
-      revision,
-      // The corrections of the version in force must not be claimed again for the next edit.
-      draft: { ...parsePlan(draft), ...(draft === content && { corrections: [] }) },
-      needsApproval: draft !== content,
-      isAuthor: (JSON.parse(authors) as string[]).includes(actor.accountId),
-      approved:
-        version === null
-          ? null
-          : {
-              version,
-              by: accounts.nameOf(approvedBy),
-              wallMs: approvedWallMs,
-              questions: parsePlan(content ?? draft).questions,
-            },
-      isEnrolling: isEnrolling === 1,
-      lacksClinics: !isSurveyId(id) && lacksClinics(map, outreachOf(parsePlan(content ?? draft))),
-      obstacle: await obstacleOf(parsePlan(content ?? draft)),
-      patients: counts.find(({ planId }) => planId === id)?.count ?? 0,
-    }));
+    .map(
+      async ({
+        id,
+        revision,
+        draft,
+        authors,
+        content,
+        version,
+        approvedBy,
+        approvedWallMs,
+        isEnrolling,
+      }) => ({
+        id,
+        revision,
+        // The corrections of the version in force must not be claimed again for the next edit.
+        draft: { ...parsePlan(draft), ...(draft === content && { corrections: [] }) },
+        needsApproval: draft !== content,
+        isAuthor: (JSON.parse(authors) as string[]).includes(actor.accountId),
+        approved:
+          version === null
+            ? null
+            : {
+                version,
+                by: accounts.nameOf(approvedBy),
+                wallMs: approvedWallMs,
+                questions: parsePlan(content ?? draft).questions,
+              },
+        isEnrolling: isEnrolling === 1,
+        lacksClinics: !isSurveyId(id) && lacksClinics(map, outreachOf(parsePlan(content ?? draft))),
+        obstacle: await obstacleOf(parsePlan(content ?? draft)),
+        patients: counts.find(({ planId }) => planId === id)?.count ?? 0,
+      }),
+    );
   return Promise.all(views);
 }
 
@@ -239,8 +253,11 @@ export async function savePlan(
   id: string,
   { revision, corrections: claimed = [], ...plan }: EditedPlan,
 ): Promise<void> {
-  if (isSurvey(plan) !== isSurveyId(id)) throw badField('trigger', 'does not fit the ID', programmeHints.wholeHospital.en);
-  const named = isSurvey(plan) ? (plan.rules ?? []).flatMap((rule) => rule.departmentId ?? []) : [plan.department];
+  if (isSurvey(plan) !== isSurveyId(id))
+    throw badField('trigger', 'does not fit the ID', programmeHints.wholeHospital.en);
+  const named = isSurvey(plan)
+    ? (plan.rules ?? []).flatMap((rule) => rule.departmentId ?? [])
+    : [plan.department];
   for (const department of named) checkKnownDepartment(context.directory(), department);
   if (!manages(actor, plan.department))
     throw badField('department', 'is not valid', requestHints.ownDepartment.en);
@@ -373,7 +390,8 @@ export async function setEnrolling(
   isEnrolling: boolean,
 ): Promise<void> {
   const { content } = await getRow(context, actor, id);
-  if (content === null) throw badField('isEnrolling', 'the plan has no version', programmeHints.startFirst.en);
+  if (content === null)
+    throw badField('isEnrolling', 'the plan has no version', programmeHints.startFirst.en);
   const obstacle = isEnrolling ? await findObstacle(context, parsePlan(content)) : null;
   if (obstacle !== null)
     throw badField('isEnrolling', 'the plan cannot be carried out', OBSTACLE_HINTS[obstacle].en);

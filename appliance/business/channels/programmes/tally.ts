@@ -97,13 +97,7 @@ async function planResponses(parts: ProgrammeParts, ids: string): Promise<readon
     const version =
       content === null ? surveys.find((one) => one.id === surveyId)?.plan : (JSON.parse(content) as Version);
     const day = dayOf(wallMs, parts.timeZone);
-    const row = [
-      id,
-      null,
-      surveyId,
-      periodOf([day, day], parts.timeZone).from,
-      sha256Of(id).slice(0, 22),
-    ];
+    const row = [id, null, surveyId, periodOf([day, day], parts.timeZone).from, sha256Of(id).slice(0, 22)];
     const given = Object.entries(JSON.parse(answers) as Record<string, number>).map(
       ([questionId, value]) => ({
         questionId,

@@ -34,7 +34,8 @@ export const surveyRoutes = {
     handle: ({ context }) => readSurveySettings(context),
   }),
   'POST /api/programme-links': route({
-    summary: 'Replace the settings for survey links; an omitted access key is kept unless the address changes',
+    summary:
+      'Replace the settings for survey links; an omitted access key is kept unless the address changes',
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
     body: editedSettings(SurveySettingsSchema),
@@ -74,7 +75,8 @@ export const surveyRoutes = {
     handle: ({ context }) => context.business('testSurveyService'),
   }),
   'GET /api/contacts/:contactId/survey': route({
-    summary: 'Get the survey response to a call or a conversation, unless it rates a department of the user; audited',
+    summary:
+      'Get the survey response to a call or a conversation, unless it rates a department of the user; audited',
     access: RESPONSE_READERS,
     params: contactParams,
     response: frozen(Type.Object({ response: nullable(SurveyResponse) })),

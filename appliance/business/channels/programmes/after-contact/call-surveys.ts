@@ -10,7 +10,13 @@ import type { FeatureContext } from '../../../base/feature.js';
 import { NumberPlanSource } from '../../../base/number-plan-source.js';
 import { sendsLinks } from '../model/survey.js';
 import type { SurveyLinks } from './survey-links.js';
-import { BATCH, findSampled, questionnaireIdOf, type Contact, type SurveyResponses } from './survey-responses.js';
+import {
+  BATCH,
+  findSampled,
+  questionnaireIdOf,
+  type Contact,
+  type SurveyResponses,
+} from './survey-responses.js';
 import type { Survey } from './surveys.js';
 
 type CallRow = ResultRow<typeof SERVED_CALLS>;
@@ -98,7 +104,11 @@ export class CallSurveys {
     const offer = this.#responses.planOffer(contact, survey, wallMs);
     if (answers === '') return offer;
     const given = [...new URLSearchParams(answers)].map(([id, value]) => ({
-      question: survey.plan.questions.find((one) => one.id === id) ?? { id, kind: 'rating' as const, texts: { zh: '' } },
+      question: survey.plan.questions.find((one) => one.id === id) ?? {
+        id,
+        kind: 'rating' as const,
+        texts: { zh: '' },
+      },
       value,
     }));
     return [...offer, this.#responses.planAnswer(contact, survey, given, wallMs)];

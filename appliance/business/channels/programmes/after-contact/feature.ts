@@ -87,9 +87,7 @@ export class SurveysFeature implements Feature {
     return {
       planCallSurvey: async ({ callId: contactId, departmentId: department, number: phone }) => {
         const contact = { contactId, channel: 'call', department, phone } as const;
-        const found = this.#context.isServing()
-          ? await this.#responses.findSurvey(contact)
-          : undefined;
+        const found = this.#context.isServing() ? await this.#responses.findSurvey(contact) : undefined;
         if (found === undefined) return { survey: null };
         const questions = found.plan.questions.flatMap(({ id, kind, promptId }) =>
           (kind === 'rating' || kind === 'yesNo') && promptId !== undefined ? { id, kind, promptId } : [],
@@ -185,7 +183,9 @@ export class SurveysFeature implements Feature {
     }
     await this.#responses.openTickets();
     // Links wait for the hours of sending or for the gateway, and an outside service must be asked for its answers.
-    return awaitsUpgrade || (await countUnsentLinks(this.#context)) > 0 || (await this.#links.hasOutsideLinks())
+    return awaitsUpgrade ||
+      (await countUnsentLinks(this.#context)) > 0 ||
+      (await this.#links.hasOutsideLinks())
       ? AGAIN
       : IDLE;
   }

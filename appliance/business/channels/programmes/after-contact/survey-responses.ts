@@ -59,7 +59,8 @@ type LowScore = ResultRow<typeof LOW_SCORES>;
 /** Kept small because a write blocks all others. The rest follows in the next run. */
 export const BATCH = 50;
 const FIELD = 'survey_responses.sealed';
-const LOW_SCORES = `SELECT contact_id AS contactId, channel, department, patient_ref AS patientRef, score /* number */, answers /* string */, sealed,
+const LOW_SCORES =
+  `SELECT contact_id AS contactId, channel, department, patient_ref AS patientRef, score /* number */, answers /* string */, sealed,
   (SELECT lower(value ->> 'account') FROM config_versions c, json_each(c.json, '$.config.agents')
     WHERE c.kind = 'staff' AND c.is_active = 1 AND value ->> 'id' = agent) AS rated /* string | null */,
   (SELECT content ->> 'questions' FROM follow_up_versions WHERE id = asked_version_id) AS asked /* string | null */,
@@ -75,7 +76,9 @@ export function findSampled(
   { contactId, channel, department }: Pick<Contact, 'contactId' | 'channel' | 'department'>,
 ): Survey | undefined {
   const ofChannel = surveys
-    .flatMap((survey) => (survey.isRunning ? (survey.plan.rules ?? []) : []).map((rule) => ({ ...rule, survey })))
+    .flatMap((survey) =>
+      (survey.isRunning ? (survey.plan.rules ?? []) : []).map((rule) => ({ ...rule, survey })),
+    )
     .filter((rule) => rule.channel === channel);
   const rule =
     ofChannel.find(({ departmentId }) => departmentId === department) ??
@@ -188,7 +191,11 @@ export class SurveyResponses {
     const surveys = await this.listSurveys();
     await store.write(
       rows.flatMap((row): Statement[] => {
-        const ticket = this.#ticketOf(row, office, surveys.find(({ id }) => id === row.surveyId));
+        const ticket = this.#ticketOf(
+          row,
+          office,
+          surveys.find(({ id }) => id === row.surveyId),
+        );
         return [
           planOpenTicket(dataKey, findDueTimes, { ...ticket, ...partiesOf(ticket) }),
           ["UPDATE survey_responses SET ticket = 'opened' WHERE contact_id = ?", row.contactId],
@@ -200,7 +207,8 @@ export class SurveyResponses {
   #ticketOf({ contactId, ...row }: LowScore, office: string, survey: Survey | undefined): NewTicket {
     const { dataKey, clock } = this.#context;
     const { phone, comment = '' } = openPersonal(dataKey, row.sealed);
-    const questions = row.asked === null ? (survey?.plan.questions ?? []) : (JSON.parse(row.asked) as Question[]);
+    const questions =
+      row.asked === null ? (survey?.plan.questions ?? []) : (JSON.parse(row.asked) as Question[]);
     return {
       ticketId: surveyTicketId(contactId),
       ...routeLowScore(row.department, survey?.plan.lowScoreDepartment, office),

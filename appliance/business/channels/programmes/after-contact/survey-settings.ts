@@ -54,7 +54,10 @@ function* findLinkProblems({ links }: SurveySettings): Generator<Problem> {
     yield { path: 'links.toHour', problem: 'is too early', fix: requestHints.hourOrder.en };
 }
 
-export const surveySettings = defineSettings<SurveySettings, Pick<ActiveSurveySettings, 'answerKeys' | 'inherited'>>({
+export const surveySettings = defineSettings<
+  SurveySettings,
+  Pick<ActiveSurveySettings, 'answerKeys' | 'inherited'>
+>({
   kind: 'surveys',
   initial: { links: { isOutside: false, fromHour: 8, toHour: 21 } },
   complete(input, { settings: saved }) {
@@ -64,7 +67,11 @@ export const surveySettings = defineSettings<SurveySettings, Pick<ActiveSurveySe
     return { links: { ...(key !== undefined && { key }), ...input.links } };
   },
   findProblems: findLinkProblems,
-  toStored: ({ settings, inherited = DEFAULT_INHERITED, answerKeys = createAnswerKeys() }): StoredSettings => ({
+  toStored: ({
+    settings,
+    inherited = DEFAULT_INHERITED,
+    answerKeys = createAnswerKeys(),
+  }): StoredSettings => ({
     settings: { ...inherited, links: { ...settings.links, validDays: inherited.links.validDays } },
     answerKeys,
   }),

@@ -33,7 +33,8 @@ const ADD_PROGRAMME = `INSERT INTO follow_up_plans (id, revision, draft, version
   VALUES (?, 1, ?, ?, 0, 0) ON CONFLICT DO NOTHING`;
 
 /** Both nodes and both sites derive the same ID. */
-const versionIdOf = (id: string, plan: Plan): string => sha256Of(`${id} ${JSON.stringify(plan)}`).slice(0, 32);
+const versionIdOf = (id: string, plan: Plan): string =>
+  sha256Of(`${id} ${JSON.stringify(plan)}`).slice(0, 32);
 
 /** Lists the surveys in the settings of release 1.4, whether or not they have been migrated. */
 export function listInherited({ inherited = DEFAULT_INHERITED }: ActiveSurveySettings): readonly Survey[] {

@@ -12,7 +12,9 @@ type Rating = Pick<Plan, 'purpose' | 'department' | 'lowScoreDepartment' | 'rule
  */
 export function isRated({ allClinics, clinics }: ClinicMap, plan: Rating, departmentId: string): boolean {
   if (plan.rules !== undefined)
-    return plan.rules.some((rule) => rule.percent > 0 && (rule.departmentId ?? departmentId) === departmentId);
+    return plan.rules.some(
+      (rule) => rule.percent > 0 && (rule.departmentId ?? departmentId) === departmentId,
+    );
   const isReached = (owners: readonly string[]): boolean =>
     allClinics.includes(plan.department) || owners.includes(plan.department);
   return (

@@ -25,7 +25,9 @@ const NEUTRAL_WORDING = new Set(
  * Wardline cannot tell whether a hospital's own wording is clinical or discloses a visit, so a clinician must read it.
  * A survey after a call or chat refers to no visit.
  */
-export function needsClinician(plan: Pick<Plan, 'purpose' | 'questions' | 'corrections'> & Partial<Pick<Plan, 'trigger'>>): boolean {
+export function needsClinician(
+  plan: Pick<Plan, 'purpose' | 'questions' | 'corrections'> & Partial<Pick<Plan, 'trigger'>>,
+): boolean {
   if (isSurvey(plan)) return false;
   return (
     isClinical(plan) ||

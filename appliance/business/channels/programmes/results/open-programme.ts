@@ -64,8 +64,9 @@ export async function openProgramme(context: ServiceContext, actor: Actor, id: s
   const [rows, map] = await Promise.all([context.store.readLatest([sql, id]), readClinicMap(context)]);
   const versions = [plan, ...rows.map(({ content }) => JSON.parse(content) as Plan)];
   // An earlier version may have rated another department.
-  const isReaderRated =
-    versions.some((version) => membershipsOf(actor).some((one) => isRated(map, version, one)));
+  const isReaderRated = versions.some((version) =>
+    membershipsOf(actor).some((one) => isRated(map, version, one)),
+  );
   const validDays = Math.max(...versions.map((one) => one.validDays));
   const openMonth = monthOf(addDays(dayOf(context.clock.wallMs(), context.timeZone), -validDays));
   const purpose = isClinical(plan) ? 'clinical' : 'satisfaction';

@@ -262,7 +262,10 @@ export async function listRemarks(
       ORDER BY offered_wall_ms DESC LIMIT ${String(REMARKS_READ)}`;
     const responses = await listResponses(context, actor, latest, id, period.from, period.to);
     if (source.closedUntil !== null)
-      return anonymise(query, responses.map(({ offeredWallMs, comment }) => ({ wallMs: offeredWallMs, texts: [comment] })));
+      return anonymise(
+        query,
+        responses.map(({ offeredWallMs, comment }) => ({ wallMs: offeredWallMs, texts: [comment] })),
+      );
     return responses.flatMap(({ comment, contactId }) =>
       comment === '' ? [] : { text: comment, contactId },
     );
@@ -276,7 +279,9 @@ export async function listRemarks(
   const answered = contacts.map(({ opensWallMs, plan, answers }) => ({
     wallMs: opensWallMs,
     texts: answers
-      .filter(({ questionId }) => plan.questions.some((one) => one.id === questionId && kindOf(one) === 'comment'))
+      .filter(({ questionId }) =>
+        plan.questions.some((one) => one.id === questionId && kindOf(one) === 'comment'),
+      )
       .map(({ value }) => value),
   }));
   return anonymise(query, answered);

@@ -88,7 +88,13 @@ function SurveyRules(): ReactNode {
               placeholder={t('surveys.allDepartments')}
               options={departments}
             />
-            <IntegerField name={[at, 'percent']} aria-label={t('surveys.percent')} min={0} max={100} suffix="%" />
+            <IntegerField
+              name={[at, 'percent']}
+              aria-label={t('surveys.percent')}
+              min={0}
+              max={100}
+              suffix="%"
+            />
           </>
         )}
       </FormRows>
@@ -203,7 +209,8 @@ export function PlanForm({
       send={save}
       close={close}
     >
-      {plan.revision === undefined && hasPatients &&
+      {plan.revision === undefined &&
+        hasPatients &&
         (purpose === 'clinical' ? (
           <Notice
             type="warning"
@@ -216,14 +223,16 @@ export function PlanForm({
       {hasPatients && <FormWarnings id={id} draft={draft} />}
       <Row gutter={16}>
         <TextField span={8} name="name" label={t('campaignField.name')} notBlank />
-        {hasPatients && <SelectField
-          span={8}
-          name="department"
-          label={t('programme.department')}
-          extra={t('programme.departmentHelp')}
-          required
-          options={namedOptions(departments, language)}
-        />}
+        {hasPatients && (
+          <SelectField
+            span={8}
+            name="department"
+            label={t('programme.department')}
+            extra={t('programme.departmentHelp')}
+            required
+            options={namedOptions(departments, language)}
+          />
+        )}
         {purpose === 'satisfaction' && (
           <SelectField
             span={8}
@@ -241,19 +250,25 @@ export function PlanForm({
       {hasPatients ? <WhoFields hasDiagnoses={purpose === 'clinical'} /> : <SurveyRules />}
       <Section name="when" />
       <Row gutter={16}>
-        {hasPatients ? <><SelectField
-          span={12}
-          name="days"
-          label={t('programme.days')}
-          extra={t('programme.daysHelp')}
-          {...TYPED_TAGS}
-        />
-        <IntegerField
-          span={6}
-          name="everyDays"
-          label={t('programme.everyDays')}
-          placeholder={t('programme.once')}
-        /></> : <IntegerField span={12} name="restDays" label={t('surveys.repeatAfterDays')} />}
+        {hasPatients ? (
+          <>
+            <SelectField
+              span={12}
+              name="days"
+              label={t('programme.days')}
+              extra={t('programme.daysHelp')}
+              {...TYPED_TAGS}
+            />
+            <IntegerField
+              span={6}
+              name="everyDays"
+              label={t('programme.everyDays')}
+              placeholder={t('programme.once')}
+            />
+          </>
+        ) : (
+          <IntegerField span={12} name="restDays" label={t('surveys.repeatAfterDays')} />
+        )}
         <IntegerField span={6} name="validDays" label={t('programme.validDays')} required />
       </Row>
       <Section name="what" />
@@ -261,18 +276,22 @@ export function PlanForm({
       {kind === 'survey' && <p className="hint">{t('surveys.editorHelp')}</p>}
       <Questions purpose={kind} />
       {plan.approved && <Corrections inForce={plan.approved.questions} />}
-      {hasPatients && <><IntegerField name="worryingScore" label={t('programme.worryingScore')} />
-      <Section name="how" />
-      <Row gutter={16} align="bottom">
-        <SelectField
-          span={12}
-          name="channels"
-          mode="multiple"
-          label={t('programme.channels')}
-          options={codeOptions(t, 'programmeChannel', PROGRAMME_CHANNELS)}
-        />
-        <CheckboxField span={12} name="reportsUnreached" label={t('programme.reportsUnreached')} />
-      </Row></>}
+      {hasPatients && (
+        <>
+          <IntegerField name="worryingScore" label={t('programme.worryingScore')} />
+          <Section name="how" />
+          <Row gutter={16} align="bottom">
+            <SelectField
+              span={12}
+              name="channels"
+              mode="multiple"
+              label={t('programme.channels')}
+              options={codeOptions(t, 'programmeChannel', PROGRAMME_CHANNELS)}
+            />
+            <CheckboxField span={12} name="reportsUnreached" label={t('programme.reportsUnreached')} />
+          </Row>
+        </>
+      )}
     </FormFrame>
   );
 }

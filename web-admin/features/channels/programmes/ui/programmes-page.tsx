@@ -51,7 +51,11 @@ function SurveyWaits({ rules = [] }: Pick<Plan, 'rules'>): ReactNode {
     .map((one) => <Tag key={one}>{t(`surveyWaits.${one}`)}</Tag>);
 }
 
-function PlanState(props: { readonly plan: PlanView; readonly mayEdit: boolean; readonly reload: () => void }): ReactNode {
+function PlanState(props: {
+  readonly plan: PlanView;
+  readonly mayEdit: boolean;
+  readonly reload: () => void;
+}): ReactNode {
   const { plan, mayEdit, reload } = props;
   const { t, language } = useI18n();
   const { isBusy, send } = useAction({ reload });
@@ -62,7 +66,12 @@ function PlanState(props: { readonly plan: PlanView; readonly mayEdit: boolean; 
     <Flex wrap gap={4} align="center">
       {approved && (
         <label className="programme-switch">
-          <Switch size="small" checked={plan.isEnrolling} disabled={isBusy || !mayEdit} onChange={setEnrolling} />{' '}
+          <Switch
+            size="small"
+            checked={plan.isEnrolling}
+            disabled={isBusy || !mayEdit}
+            onChange={setEnrolling}
+          />{' '}
           {t(isSurvey(draft) ? 'surveys.asking' : 'programme.enrolling')}
         </label>
       )}
@@ -112,9 +121,11 @@ function usePlanRows(plans: readonly PlanView[], reload: () => void): readonly R
       progress: approved && !isSurvey(draft) && t('programme.following', { count: patients }),
       actions: mayEdit && (
         <>
-          {!isSurvey(draft) && <DialogButton {...button} label={t('programme.review')}>
-            {(close) => <PlanReview plan={plan} close={close} />}
-          </DialogButton>}
+          {!isSurvey(draft) && (
+            <DialogButton {...button} label={t('programme.review')}>
+              {(close) => <PlanReview plan={plan} close={close} />}
+            </DialogButton>
+          )}
           <DialogButton {...button} label={t('common.edit')}>
             {(close) => <PlanForm plan={plan} close={close} />}
           </DialogButton>

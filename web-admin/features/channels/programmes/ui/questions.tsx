@@ -70,7 +70,16 @@ function EffectFields({ at, purpose, row }: QuestionProps & { readonly row: numb
       options={codeOptions(t, 'programmeLevel', levels)}
     />
   );
-  if (purpose === 'survey') return level;
+  // The form submits only the values that have a field.
+  if (purpose === 'survey')
+    return (
+      <>
+        {level}
+        <Field name={[row, 'score']} hidden>
+          <Input />
+        </Field>
+      </>
+    );
   return (
     <Flex gap={8} className="programme-rules">
       <IntegerField name={[row, 'score']} prefix={t('programme.score')} aria-label={t('programme.score')} />

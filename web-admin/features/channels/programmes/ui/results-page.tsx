@@ -3,10 +3,7 @@ import { Button, Card, Flex, Segmented, Select, Statistic } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import { isClinical } from '#appliance/business/channels/programmes/model/plan.ts';
-import {
-  ANSWERS_MIN,
-  type Rated,
-} from '#appliance/business/channels/programmes/model/figures.ts';
+import { ANSWERS_MIN, type Rated } from '#appliance/business/channels/programmes/model/figures.ts';
 import type {
   QuestionResult,
   Ranking,

@@ -98,7 +98,11 @@ export function SurveyFields({ view }: { readonly view: SurveySettingsView }): R
         options={places}
         onChange={() => form.setFieldValue(['links', 'url'], isOutside === saved.isOutside ? '' : saved.url)}
       />
-      {isOutside ? <OutsideFields hasKey={view.hasKey} /> : <PublicAddressField isOptional name={['links', 'url']} />}
+      {isOutside ? (
+        <OutsideFields hasKey={view.hasKey} />
+      ) : (
+        <PublicAddressField isOptional name={['links', 'url']} />
+      )}
       {saved.isOutside && (
         <Button className="gap-below" loading={testing.isBusy} onClick={test}>
           {t('surveys.test')}

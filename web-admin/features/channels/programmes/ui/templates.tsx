@@ -56,7 +56,11 @@ export function NewProgramme({ reload }: { readonly reload: () => void }): React
       : [];
   const templates = [
     ...plans,
-    ...other('survey', maySurvey, <PlanForm plan={{ draft: { ...STANDARD_SURVEY, name: '', rules: [] } }} close={close} />),
+    ...other(
+      'survey',
+      maySurvey,
+      <PlanForm plan={{ draft: { ...STANDARD_SURVEY, name: '', rules: [] } }} close={close} />,
+    ),
     ...other(
       'reminder',
       mayRemind,

@@ -1,4 +1,8 @@
-import { findConfidant, isRated, routeLowScore } from '#appliance/business/channels/programmes/model/anonymity.js';
+import {
+  findConfidant,
+  isRated,
+  routeLowScore,
+} from '#appliance/business/channels/programmes/model/anonymity.js';
 import { cases } from '#test/support/cases.js';
 
 const MAP = {
@@ -57,7 +61,11 @@ cases<Parameters<typeof routeLowScore>>(
   [
     ['goes to the chosen department', ['pharmacy', 'centre', 'office'], 'complaint,centre'],
     ['goes to the complaints office by default', ['pharmacy', undefined, 'office'], 'complaint,office'],
-    ['goes to the office if it rates the chosen department', ['centre', 'centre', 'office'], 'complaint,office'],
+    [
+      'goes to the office if it rates the chosen department',
+      ['centre', 'centre', 'office'],
+      'complaint,office',
+    ],
     ['has no department on a site without an office', ['pharmacy', undefined, ''], 'complaint,'],
     ['is no complaint if it rates the office', ['office', 'centre', 'office'], 'request,centre'],
     ['has no department if it rates the only candidate', ['office', undefined, 'office'], 'request,'],
