@@ -32,6 +32,7 @@ export const REPLY_QUESTIONS = {
   medicine: plain('yesNo', '您每天按医嘱服药吗？'),
   missed: plain('yesNo', '您最近一周漏服过药吗？'),
   dizzy: plain('yesNo', '您最近有头晕或头痛吗？'),
+  redness: plain('yesNo', '伤口有没有红肿或者流脓？'),
   rating: plain('rating', '请为这次就诊打分，1分到5分。'),
   wound: choice('您的伤口现在怎么样？', '干燥', '有渗液', '红肿'),
   visit: choice('下次复诊您想用哪种方式？', '到院门诊', '视频问诊', '电话随访'),
@@ -44,7 +45,7 @@ export type NaturalReply = readonly [question: keyof typeof REPLY_QUESTIONS, wor
 
 export const NATURAL_REPLIES = JSON.parse(
   readFileSync(`${projectRoot}/test/support/speech/follow-up-replies.json`, 'utf8'),
-) as Readonly<Record<'tuning' | 'heldOut', readonly NaturalReply[]>>;
+) as Readonly<Record<'tuning' | 'heldOut' | 'blind', readonly NaturalReply[]>>;
 
 export interface Reading {
   /** The value, or one of `skip`, `later`, `stop`, `wait`, `repeat` and `unclear`, or another ending of the call. */

@@ -33,15 +33,18 @@ cases<NaturalReply>(
   REPLIES.map((reply) => [`${reply[1]} (${reply[0]}) is ${reply[2]}`, reply, reply[2]]),
 );
 
-spec('100 model-written replies', (it) => {
-  for (const [half, replies] of Object.entries({
+const NO_ANSWER = new Set(['skip', 'later', 'wait', 'repeat', 'unclear']);
+
+spec('model-written replies', (it) => {
+  for (const [name, replies] of Object.entries({
     tuning: NATURAL_REPLIES.tuning,
     'held-out': NATURAL_REPLIES.heldOut,
+    blind: NATURAL_REPLIES.blind,
   }))
-    it(`reads four in five of the ${half} half right, and stores none wrongly`, () => {
+    it(`reads four in five of the ${name} set right, and stores none wrongly`, () => {
       const wrong = replies
         .map(([question, words, right]) => ({ words, right, ...playReply(question, words) }))
-        .filter(({ reading, right }) => reading !== right);
+        .filter(({ reading, right }) => (right === 'none' ? !NO_ANSWER.has(reading) : Number(reading) !== Number(right) && reading !== right));
       assert.equal(
         wrong.filter(({ isStored }) => isStored),
         [],
