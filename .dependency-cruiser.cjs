@@ -152,7 +152,7 @@ const LAYER_FOLDERS = {
 const PURE = '^(appliance|cluster|web-admin)/.*/model/';
 /** Pure modules that models share with the configuration and the store, which may import no model. */
 const PURE_RULES =
-  '^(cluster/schema/(diagnosis|his-catalogue|risk|start-check|tickets)|firmware-config/(derive/digit-rules|schema/default-outbound))[.]ts$';
+  '^(cluster/schema/(diagnosis|his-catalogue|risk|start-check|survey-types|tickets)|firmware-config/(derive/digit-rules|schema/default-outbound))[.]ts$';
 const BROWSER = '^web-admin/(ui|features/[^/]+/[^/]+/ui)/';
 /** The modules of cluster/base that need nothing from Node.js. */
 const BROWSER_BASE =

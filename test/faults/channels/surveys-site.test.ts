@@ -1,5 +1,5 @@
 /** A keypad survey across a node failure, on a lab site. */
-import { enableDemoSurveys } from '#ops/tooling/lab/surveys/demo-surveys.js';
+import { enableDemoSurveys } from '#ops/tooling/lab/demo/demo-surveys.js';
 import { CallLab, isOver } from '#test/support/box/call-lab.js';
 import { clock, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';
 import { assert, spec } from '#test/support/spec.js';

@@ -4,7 +4,7 @@ import { LabChat } from '#ops/tooling/lab/chat/lab-chat.js';
 import { seedDemo } from '#ops/tooling/lab/demo/lab-demo.js';
 import { demoPatient, type DemoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
-import { enableDemoSurveys } from '#ops/tooling/lab/surveys/demo-surveys.js';
+import { enableDemoSurveys } from '#ops/tooling/lab/demo/demo-surveys.js';
 import { clock } from '../box/test-box.js';
 import { eventually, notYet } from '../wait.js';
 

@@ -29,7 +29,7 @@ import { cancelDemoClinic, waitForFirstPoll } from '../sms/demo-clinic-cancellat
 import { createDemoCampaigns } from '../sms/demo-campaigns.js';
 import { sendDemoSms } from '../sms/demo-sms.js';
 import { saveDemoSurgePlan } from '../traffic/demo-surge.js';
-import { enableDemoSurveys } from '../surveys/demo-surveys.js';
+import { enableDemoSurveys } from '../demo/demo-surveys.js';
 import { enableDemoConsents } from '../chat/demo-consents.js';
 import { releaseDemoReports } from '../chat/demo-reports.js';
 import { EVERY_ADDRESS, LOOPBACK, PanelForwarder, type PanelListen } from '../panel/panel-forwarder.js';
