@@ -76,7 +76,7 @@ export const clusterErrors = defineErrors({
       'Make a backup from it with "wardline backup convert", and restore that onto an empty store. The store was not changed.',
     retryable: false,
     page: {
-      zh: '数据库早于 1.3 版。请用 wardline backup convert 将其转换为备份，再恢复到空数据库。原数据库未做更改。',
+      zh: '数据库早于 1.3 版。请按手册“早期版本的数据”将其转换为备份，再恢复到空数据库。原数据库未做更改。',
     },
   },
   STORE_CLOSED: {

@@ -44,7 +44,9 @@ spec('model-written replies', (it) => {
     it(`reads four in five of the ${name} set right, and stores none wrongly`, () => {
       const wrong = replies
         .map(([question, words, right]) => ({ words, right, ...playReply(question, words) }))
-        .filter(({ reading, right }) => (right === 'none' ? !NO_ANSWER.has(reading) : Number(reading) !== Number(right) && reading !== right));
+        .filter(({ reading, right }) =>
+          right === 'none' ? !NO_ANSWER.has(reading) : Number(reading) !== Number(right) && reading !== right,
+        );
       assert.equal(
         wrong.filter(({ isStored }) => isStored),
         [],
