@@ -72,11 +72,15 @@ spec('the contact history', { deadlineMs: 120_000 }, (it) => {
       '≈ 9.8 %',
       '心内科 陈明',
       'Queued',
-      '4 / 5',
       'Hidden notes: 1',
       '010****1234',
     );
     await page.getByRole('region', { name: 'Tickets' }).waitFor({ state: 'hidden' });
+    assert.not.match(
+      await page.getByRole('main').innerText(),
+      '4 / 5',
+      'the rating concerns this supervisor',
+    );
     const [a, b] = [new TracedNode('a', store, new RealClock()), new TracedNode('b', store, new RealClock())];
     a.play('call-0', ['in INVITE', 'out 200 OK', 'out 200 OK', 'in ACK']);
     a.play('call-1', ['out INVITE', 'in 486 Busy Here']);
@@ -100,6 +104,18 @@ spec('the contact history', { deadlineMs: 120_000 }, (it) => {
     await page.getByRole('link', { name: 'Back to the history' }).click();
     assert.is(await page.getByRole('textbox', { name: 'Number' }).inputValue(), '13800130901');
     assert.equal(pages.errors, []);
+  });
+
+  it("shows a call's rating to a duty manager", async (t) => {
+    const { client: store } = await startRqlited(t);
+    await resetStore(store);
+    await store.execute(planContacts(Date.now()), DEADLINE_MS);
+    const cdrs = new RqliteCdrs({ store, dataKey, deadlineMs: DEADLINE_MS });
+    const pages = await PagesBrowser.open({ roles: ['dutyManager'], database: store, cdrs });
+    t.defer(() => pages.close());
+    await pages.goTo('contacts/call');
+    await pages.page.getByText('4 / 5').waitFor();
+    assert.match(await pages.page.getByRole('main').innerText(), '4 / 5');
   });
 
   it("leads an operator from a diagnosis to the trunk's settings", async (t) => {
