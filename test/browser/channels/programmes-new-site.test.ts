@@ -89,7 +89,7 @@ spec('programmes on a new site', { deadlineMs: 120_000 }, (it, before) => {
     await setPublicAddress(scene.pages, 'https://m.hospital.example');
     await scene.pages.goTo('questionnaire-settings');
     const settings = scene.page.locator('#delivery');
-    await settings.getByLabel('通过短信发送链接').check();
+    await settings.getByLabel('通过短信发送链接').first().check();
     await ui.choose('短信模板', '随访邀请');
     await ui.saveWithApproval('/programme-settings', approve, settings);
     await scene.poll();

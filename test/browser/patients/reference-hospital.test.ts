@@ -117,7 +117,7 @@ spec('the reference hospital', { deadlineMs: 90_000 }, (it, before) => {
     await ui.submit('保存并送审');
     await scene.pages.goTo('questionnaire-settings');
     const settings = page.locator('#delivery');
-    await settings.getByLabel('通过短信发送链接').check();
+    await settings.getByLabel('通过短信发送链接').first().check();
     await ui.click('保存', settings);
     await ui.see('短信服务商不接受变量中的链接');
     await scene.shoot('link-refused');

@@ -3,6 +3,7 @@
 import { dayOf } from '#cluster/base/calendar.js';
 import type { TrunkInput } from '#cluster/schema/devices.js';
 import type { ContractKey } from '#web-admin/http/contract.js';
+import { optionsOf } from '#firmware-config/derive/devices.js';
 import { PLAN } from '../business/programme-scene.js';
 import { REMINDER } from '../business/campaign-scene.js';
 import { APPOINTMENT } from '../business/his-scene.js';
@@ -122,6 +123,17 @@ const startingList: Write = async (site) => {
   return { params: { id }, body: { action: 'start' } };
 };
 
+/** Only a site whose provisioned phones wait for more digits may leave China's number plan. */
+const withWaitingPhones =
+  (write: Write): Write =>
+  async (site) => {
+    const { devices } = site.configs;
+    const options = { ...optionsOf(devices.accepted.config), phonesWaitForDigits: true };
+    await devices.change({ kind: 'changeOptions', options }, 'test');
+    await devices.poll();
+    return typeof write === 'function' ? write(site) : write;
+  };
+
 /** The history has a version that the hospital has left. */
 const afterOwnPlan: Write = async ({ configs: { routing } }) => {
   const { config } = routing.accepted;
@@ -143,10 +155,10 @@ const afterOwnTrunk: Write = async ({ configs: { devices } }) => {
 export const ATTACKS: readonly (readonly [ContractKey, Write, gain?: string])[] = [
   [
     'POST /api/routing/versions/:version/activate',
-    proposing('routing', withOwnPlan),
+    withWaitingPhones(proposing('routing', withOwnPlan)),
     'passes as the patient',
   ],
-  ['POST /api/routing/roll-back', afterOwnPlan],
+  ['POST /api/routing/roll-back', withWaitingPhones(afterOwnPlan)],
   ['POST /api/devices/versions/:version/restore', afterOwnTrunk],
   [
     'POST /api/flows/versions/:version/activate',
@@ -171,7 +183,10 @@ export const ATTACKS: readonly (readonly [ContractKey, Write, gain?: string])[] 
     ),
   ],
   ['POST /api/config-file/import', importing(({ trunks }) => ({ trunks: [...trunks, OWN_TRUNK] }))],
-  ['POST /api/config-file/import', importing(({ routing }) => ({ routing: withOwnPlan(routing) }))],
+  [
+    'POST /api/config-file/import',
+    withWaitingPhones(importing(({ routing }) => ({ routing: withOwnPlan(routing) }))),
+  ],
   ['POST /api/config-file/import', importing(({ flows }) => ({ flows: withBirthDate(flows) }))],
   ['POST /api/risk/limits', { body: { codesPerSource: 1000 } }, 'has more guesses'],
   ['POST /api/chat/settings', { body: { trustedProxies: [OWN_HOST] } }, 'has more guesses'],
