@@ -1,10 +1,16 @@
 /** The table of the review list. */
 import type { ReviewContent, ReviewEntry } from '#cluster/contracts/his-review.js';
+import { OPERATION_NAMES, OPERATIONS } from '#cluster/schema/his-catalogue.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
 import type { HisEvent } from '../../connectors/his-adapter.js';
 import { safeType, TEXT_CHARACTERS_MAX } from '../../connectors/interfaces/message-log.js';
+
+/** The operations that return other records than patients, as JSON. */
+const WITHOUT_NUMBERS = JSON.stringify(
+  OPERATION_NAMES.filter((name) => (OPERATIONS[name].record ?? 'patient') !== 'patient'),
+);
 
 interface Hl7Source {
   readonly hl7: string;
@@ -149,7 +155,8 @@ export class ReviewStore {
   async listPossibleNumbers(): Promise<readonly string[]> {
     const rows = await this.#context.store.read([
       `SELECT id ${OPEN} AND reason NOT IN ('unsupported', 'fileChange') AND (reason <> 'invalid' OR substr(type, 1, 3) = 'ADT')
-        AND substr(type, 1, 3) NOT IN ('ORU', 'OUL', 'MDM', 'SIU', 'RDE') AND type NOT IN ('pollAppointments', 'pollEncounters', 'pollReports')`,
+        AND substr(type, 1, 3) NOT IN ('ORU', 'OUL', 'MDM', 'SIU', 'RDE') AND type NOT IN (SELECT value FROM json_each(?))`,
+      WITHOUT_NUMBERS,
     ]);
     return rows.map(({ id }) => id);
   }
