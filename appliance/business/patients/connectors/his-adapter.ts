@@ -352,6 +352,8 @@ export interface RefusedMessage extends Pick<InboundMessage, 'type' | 'text'> {
     readonly messageId: string;
     readonly reason: ReviewReason;
     readonly patients?: IdentityError['patients'];
+    /** It answers a query of ours, and so announces no change. */
+    readonly isResponse?: true;
     /** The HL7 message as it arrived, or a pushed message in UTF-8, if it is complete. */
     readonly bytes?: Buffer | undefined;
   };

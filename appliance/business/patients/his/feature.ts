@@ -143,7 +143,11 @@ export class HisFeature implements Feature {
         (await directory.listHolders(idNumber)).map(({ patient }) => patient.id),
       hasCampuses: () => campuses.list.length > 0,
     });
-    const heldNumbers = new HeldReports(reviews.table, () => reviews.table.listPossibleNumbers());
+    const heldNumbers = new HeldReports(
+      reviews.table,
+      () => reviews.table.listPossibleNumbers(),
+      ({ isResponse }) => isResponse !== true,
+    );
     const directory = new PatientDirectory(context, {
       keys,
       writer,

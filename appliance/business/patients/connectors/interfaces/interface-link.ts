@@ -371,7 +371,7 @@ export class InterfaceLink {
     // Responses differ in their timestamps, so a contradiction is described by its patient to give one entry.
     const text = patients === undefined ? response : JSON.stringify(patients.stated);
     this.#options
-      .hold({ type, text, problem: message, review: { messageId: '', reason, patients } })
+      .hold({ type, text, problem: message, review: { messageId: '', reason, patients, isResponse: true } })
       .catch((error: unknown) => {
         this.#options.log.warn({ err: error }, 'cannot add a response to the review list');
       });

@@ -19,13 +19,22 @@ function listWords({ content, source = { events: [] } }: HeldMessage): string {
 export class HeldReports {
   readonly #reviews: ReviewStore;
   readonly #listOpen: () => Promise<readonly string[]>;
+  readonly #isSearched: (held: HeldMessage) => boolean;
   /** Keyed by the entry's ID. */
   readonly #words = new Map<string, { readonly words: string; readonly wallMs: number }>();
 
-  /** @param listOpen Returns the IDs of the entries to search. */
-  constructor(reviews: ReviewStore, listOpen = () => reviews.listPossibleReports()) {
+  /**
+   * @param listOpen Returns the IDs of the entries to search.
+   * @param isSearched Leaves out an entry by its encrypted part.
+   */
+  constructor(
+    reviews: ReviewStore,
+    listOpen = () => reviews.listPossibleReports(),
+    isSearched: (held: HeldMessage) => boolean = () => true,
+  ) {
     this.#reviews = reviews;
     this.#listOpen = listOpen;
+    this.#isSearched = isSearched;
   }
 
   /**
@@ -38,7 +47,8 @@ export class HeldReports {
     const unread = [...open].filter((id) => !this.#words.has(id));
     for (const id of unread.slice(0, READS_MAX)) {
       const held = await this.#reviews.find(id);
-      if (held !== undefined) this.#words.set(id, { words: listWords(held), wallMs: held.wallMs });
+      if (held === undefined) continue;
+      this.#words.set(id, { words: this.#isSearched(held) ? listWords(held) : '', wallMs: held.wallMs });
     }
     if ([...open].some((id) => !this.#words.has(id))) return undefined;
     const messages = [...this.#words.values()];

@@ -86,7 +86,7 @@ export class ReviewList {
   /** Keeps a message that an adapter has refused. */
   async hold(interfaceId: string, { type, text, problem, review }: RefusedMessage): Promise<void> {
     if (review === undefined) return;
-    const { messageId, reason, patients, bytes } = review;
+    const { messageId, reason, patients, bytes, isResponse } = review;
     const id = this.#parts.keys.hash('message', interfaceId, messageId, text);
     const source = bytes && (await this.table.putParts(id, bytes));
     await this.#put({
@@ -98,6 +98,7 @@ export class ReviewList {
       wallMs: this.#context.clock.wallMs(),
       content: { text, ...patients },
       source,
+      isResponse,
     });
   }
 

@@ -23,6 +23,8 @@ interface Hl7Source {
 
 export interface HeldMessage extends Omit<ReviewEntry, 'canReplay'> {
   readonly content: ReviewContent;
+  /** It answers a query of ours, and so announces no change. */
+  readonly isResponse?: true | undefined;
   /** What a replay starts from: an HL7 message in base64, or else the events that were read. */
   readonly source?:
     | Hl7Source
@@ -66,12 +68,13 @@ export class ReviewStore {
 
   /** A message that is refused again has one entry, with the latest reason. */
   planPut(held: HeldMessage, onConflict: 'REPLACE' | 'IGNORE' = 'REPLACE'): Statement {
-    const { id, interfaceId, type, reason, problem, wallMs, content, source } = held;
+    const { id, interfaceId, type, reason, problem, wallMs, content, source, isResponse } = held;
     const { dataKey, clock } = this.#context;
     const canReplay = source !== undefined && JSON.stringify(source).length <= SOURCE_CHARACTERS_MAX;
     const kept = {
       content: { ...content, text: content.text.slice(0, TEXT_CHARACTERS_MAX) },
       source: canReplay ? source : undefined,
+      isResponse,
     };
     const encrypted = dataKey.encrypt(FIELD, JSON.stringify(kept));
     const times = [wallMs, clock.wallMs()].map(Math.floor);
