@@ -40,6 +40,8 @@ spec('SRTP keys', { deadlineMs: 60_000 }, (it) => {
     it(`stay through a consultation, the return and an attended transfer, with ${name} at the carrier`, async (t) => {
       const lab = await SipLab.open(t);
       const [patient, agent] = await lab.connect({ ...carrier, hz: 450 }, { ...PHONE, hz: 700 });
+      // A consultation is refused until the call is connected.
+      await waitFor('the call is connected', () => lab.callOf(patient)?.name === 'talking');
       const command = (action: 'consult' | 'cancelTransfer' | 'completeTransfer', number = '') => {
         const { callId = '' } = lab.control.calls.states.at(-1) ?? {};
         return lab.control.phoneControl.execute(
@@ -77,15 +79,24 @@ spec('SRTP keys', { deadlineMs: 60_000 }, (it) => {
       assertOwnKeys(patient, agent, colleague);
     });
 
-    it(`stay when a phone changes its own key, tag and port, with ${name} at the carrier`, async (t) => {
+    it(`stay when a phone changes its tag, and are renewed when it changes its port, with ${name} at the carrier`, async (t) => {
       const lab = await SipLab.open(t);
       const [patient, agent] = await lab.connect({ ...carrier, hz: 450 }, { ...PHONE, hz: 700 });
       await waitFor('the call is connected', () => lab.callOf(patient)?.name === 'talking');
-      await lab.move(agent);
-      const answer = await agent.offer('INVITE', agent.rtp.sdp().replace('a=crypto:1 ', 'a=crypto:31 '));
-      assert.match(answer, /^a=crypto:31 /m);
-      await lab.untilTalking(patient, agent);
+      const offer = async (): Promise<string | undefined> => {
+        const answer = await agent.offer('INVITE', agent.rtp.sdp().replace(/a=crypto:\d+ /, 'a=crypto:31 '));
+        assert.match(answer, /^a=crypto:31 /m);
+        await lab.untilTalking(patient, agent);
+        return keyIn(answer);
+      };
+      const before = await offer();
       assertOwnKeys(patient, agent);
+
+      // rtpengine resets the packet indexes of a party that moves, so they would repeat under the old key.
+      await lab.move(agent);
+      const after = await offer();
+      assert.not.ok([before, keyIn(agent.rtp.sdp()), keyIn(patient.rtp.sdp())].includes(after));
+      assert.is(new Set(agent.sdps.map(keyIn)).size, 2, 'the key changes once');
       assert.is(patient.sdps.length, 1, 'the carrier gets no re-INVITE');
     });
   }
