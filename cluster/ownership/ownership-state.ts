@@ -19,7 +19,7 @@
  * - Other: the partner holds the address, or neither node does. 100, or 250 as soon as the partner offers it.
  * - Preparing: the partner has offered the address and the local keepalived is ready for it. The address is on the
  *   interface and announced, but VRRP has not moved yet. 250, because a stall of either node can make keepalived master
- *   before the partner has let go. At 100 it would lose the election before it had read the taker's weight, and the
+ *   before the partner has released the address. At 100 it would lose the election before its priority was raised, and the
  *   partner would then give way to a generation that no node serves (docs/adr/0188).
  * - Doubting: keepalived made this node master although the partner is alive and claims the address. Either the partner
  *   releases it within milliseconds, or its advertisements are not arriving. 100, so that a partner whose keepalived

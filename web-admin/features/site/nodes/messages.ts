@@ -140,7 +140,7 @@ export const messages = {
     zh: '这是唯一的节点：除急救来电外，全院的新来电都将被拒绝。',
   },
   'drain.effect.partnerOffline': {
-    en: 'Node {node} is offline, so this node would go on accepting calls until it is back. Do not start maintenance.',
+    en: 'Node {node} is offline, so this node would continue to accept calls until it is back. Do not start maintenance.',
     zh: '节点 {node} 已离线，在其恢复之前本节点仍会接入新来电。请勿开始维护。',
   },
   'drain.effect.partnerDraining': {
