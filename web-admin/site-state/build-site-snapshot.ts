@@ -13,6 +13,7 @@ import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import type { SiteConfig } from '#firmware-config/schema/site.js';
 import { APPROVAL_READERS } from '../auth/model/approval-actions.js';
 import { approvalStateOf } from '../auth/approval-state.js';
+import { partiesOf } from '../auth/approvals.js';
 import { isInScope, type CallerScope } from '#appliance/business/base/model/roles.js';
 import type { DaemonStatus } from './status-source.js';
 import type { Directory } from '#appliance/business/base/directory.js';
@@ -568,20 +569,23 @@ function approvalsOf(records: readonly ApprovalRecord[], nowWallMs: number): Sit
     .filter(({ state }) => state !== 'withdrawn')
     .map((record) => {
       const { approvalId, kind, requestedBy } = record;
-      return { approvalId, kind, requestedBy, state: approvalStateOf(record, nowWallMs) };
+      const [, ...authorIds] = partiesOf(record);
+      const state = approvalStateOf(record, nowWallMs);
+      return { approvalId, kind, requestedBy, state, ...(authorIds.length > 0 && { authorIds }) };
     });
 }
 
 /**
- * Filters approvals for one account: pending ones for roles that may read approvals, and outcomes for the requester.
+ * Filters approvals for one account: pending ones for roles that may read approvals, unless the account has prepared
+ * their subject, and outcomes for the requester.
  */
 export function approvalsFor(
   { approvals }: Pick<SiteSnapshot, 'approvals'>,
   { accountId, roles }: { readonly accountId: string; readonly roles: readonly string[] },
 ): SiteSnapshot['approvals'] {
   const isReader = APPROVAL_READERS.some((role) => roles.includes(role));
-  return approvals.filter(({ state, requestedBy }) =>
-    state === 'pending' ? isReader : requestedBy === accountId,
+  return approvals.filter(({ state, requestedBy, authorIds = [] }) =>
+    state === 'pending' ? isReader && !authorIds.includes(accountId) : requestedBy === accountId,
   );
 }
 

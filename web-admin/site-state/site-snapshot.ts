@@ -451,6 +451,11 @@ export const SiteSnapshotView = frozen(
         approvalId: Type.String(),
         kind: Type.String(),
         requestedBy: Type.String(),
+        authorIds: Type.Optional(
+          Type.Array(Type.String(), {
+            description: 'Other accounts that have prepared the subject. They cannot decide.',
+          }),
+        ),
         state: Type.String({ description: 'pending, approved, refused or expired' }),
       }),
       {

@@ -113,6 +113,9 @@ export const TICKETS_TABLES = defineTables({
       'ALTER TABLE tickets ADD COLUMN is_inferred INTEGER NOT NULL DEFAULT 0',
       // `supervisor` for a complaint on a site without a complaints office.
       'ALTER TABLE tickets ADD COLUMN settler TEXT',
+      // The departments that the ticket's survey rates, as a JSON array. Their members must not learn who has answered.
+      'ALTER TABLE tickets ADD COLUMN rated_departments TEXT',
+      'CREATE INDEX tickets_rated_departments ON tickets (rated_departments) WHERE rated_departments IS NOT NULL',
       `UPDATE tickets SET concerned = department, is_inferred = resolved_wall_ms IS NULL
   WHERE type = 'complaint' AND owner IS NOT NULL AND concerned IS NULL`,
       `UPDATE tickets SET rated = (SELECT name FROM risk_events JOIN accounts ON account_id = risk_events.subject

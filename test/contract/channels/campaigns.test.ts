@@ -199,6 +199,19 @@ spec('campaigns', { deadlineMs: 90_000 }, (it, before) => {
     await assertRejects(scene.create({ smsText: '{ward}' }), hasCode('CAMPAIGN_INVALID'));
   });
 
+  it('count all 1,200 patients of a call list as waiting', async (t) => {
+    const scene = await CampaignScene.open(t, store);
+    const id = await scene.start(
+      { ...NOTICE, channels: ['agent'], departmentId: 'reception' },
+      numbers(1200),
+    );
+    const { lists } = await scene.site.b.panel('callLists', { agent: 'li', departments: ['reception'] });
+    assert.equal(
+      lists.filter((list) => list.id === id).map(({ due }) => due),
+      [1200],
+    );
+  });
+
   it('give each patient of a list to one agent, and show an answer that the HIS cannot take', async (t) => {
     const scene = await CampaignScene.open(t, store);
     const { a, b } = scene.site;

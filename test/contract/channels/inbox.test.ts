@@ -160,6 +160,18 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(await whereAre('c'), ['1002']);
   });
 
+  it('gives the agent who receives a chat three minutes from the transfer, and then moves it on', async (t) => {
+    const { queueChat, dispatch, whereAre, first } = await open(t);
+    await queueChat('c');
+    await dispatch(['1001']);
+    await dispatch(BOTH, 2.5 * MINUTE_MS);
+    await first('POST conversations/c/transfer', { agentId: '1002' });
+    await dispatch(BOTH, 2.5 * MINUTE_MS);
+    assert.equal(await whereAre('c'), ['1002']);
+    await dispatch(BOTH, MINUTE_MS);
+    assert.equal(await whereAre('c'), ['1001']);
+  });
+
   it('lets an agent answer an emergency while the panel refuses other replies', async (t) => {
     const { queueChat, write, dispatch, first, panel } = await open(t);
     await queueChat('plain');

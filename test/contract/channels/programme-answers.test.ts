@@ -15,6 +15,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { withChecksum } from '#firmware-config/load/config-checksum.js';
 import type { ImportResponse } from '#web-admin/http/run-import.js';
 import { resetStore } from '#test/support/business/business-node.js';
+import { readListedEmergencies } from '#test/support/business/listed-emergencies.js';
 import {
   ProgrammeScene,
   HYPERTENSION,
@@ -138,6 +139,22 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(
       (await readTickets()).map(({ head, text }) => `${head} ${/‼.*/.exec(text)?.[0] ?? ''}`),
       ['收缩压', '高压', '高压'].map((name) => `followUp urgent reception named ‼ ${name}是多少？ 220`),
+    );
+  });
+
+  it('leave an emergency on its list when a nurse closes its ticket', async (t) => {
+    const scene = await ProgrammeScene.open(t, store);
+    await scene.approve(asking(systolic(180)));
+    await enrol(scene, [WANG]);
+    await respond(scene, WANG, '220');
+    const nurse = await scene.user('agent');
+    const [ticket] = await query('SELECT ticket_id, revision FROM tickets');
+    const change = { revision: ticket!['revision'], change: { status: 'closed' } };
+    assert.is((await nurse(`tickets/${String(ticket!['ticket_id'])}`, change, 'PATCH')).status, 200);
+    await scene.nodes.tick();
+    assert.equal(
+      (await readListedEmergencies(store)).map(({ state }) => state),
+      ['emergency'],
     );
   });
 
@@ -327,6 +344,22 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
         'complaint normal pharmacy unnamed false',
       ],
     );
+  });
+
+  it('open tickets that no member of a rated department sees, whatever the role', async (t) => {
+    const scene = await ProgrammeScene.open(t, store);
+    await ratePharmacy(scene);
+    assert.match(await startAtPharmacy(scene, {}), 'version');
+    await scene.sendAdt('A03', person(1));
+    await respond(scene, person(1), '1', '2');
+    const seenBy = async (...account: Parameters<ProgrammeScene['user']>) => {
+      const user = await scene.user(...account);
+      const lists = [await user('tickets/search', {}), await user('tasks')];
+      return lists.map(({ body }) => body.includes('Low survey score'));
+    };
+    assert.equal(await seenBy('dutyManager', 'complaints'), [true, true]);
+    assert.equal(await seenBy('dutyManager', 'pharmacy'), [false, false]);
+    assert.equal(await seenBy('supervisor', 'complaints', 'pharmacy'), [false, false]);
   });
 
   it('name no patient in a complaint if the complaints office is a rated department', async (t) => {

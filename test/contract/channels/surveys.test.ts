@@ -478,8 +478,12 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
       return [ticket.statusCode, ...lists.map(({ body }) => body.includes('Low survey score'))];
     };
     assert.equal(await readTicket(await panel.logIn(['supervisor'], ['complaints'])), [200, true, true]);
-    for (const cookie of [rated, await panel.logIn(['supervisor'], ['reception'])])
-      assert.equal(await readTicket(cookie), [404, false, false]);
+    assert.equal(await readTicket(await panel.logIn(['dutyManager'], ['pharmacy'])), [200, true, true]);
+    assert.equal(await readTicket(rated), [404, false, false]);
+    for (const role of ['supervisor', 'dutyManager', 'complianceOfficer'])
+      assert.equal(await readTicket(await panel.logIn([role], ['reception'])), [404, false, false], role);
+    const inBoth = await panel.logIn(['supervisor'], ['complaints', 'reception']);
+    assert.equal(await readTicket(inBoth), [404, false, false]);
   });
 
   it('shows a rated department closed months without the calls, and the others each answer on the same day', async (t) => {

@@ -30,7 +30,11 @@ export interface Person {
   readonly number: string;
 }
 
-type User = (url: string, payload?: object) => Promise<{ readonly status: number; readonly body: string }>;
+type User = (
+  url: string,
+  payload?: object,
+  method?: 'POST' | 'PATCH',
+) => Promise<{ readonly status: number; readonly body: string }>;
 
 export const PLAN: Plan = {
   ...EXAMPLE_PLANS.get('example-heart-failure')!,
@@ -97,12 +101,12 @@ export class ProgrammeScene {
     return scene;
   }
 
-  /** Logs in a new user. A request with a payload is a POST. An empty department stands for none. */
+  /** Logs in a new user. A request with a payload is a POST by default. An empty department stands for none. */
   async user(role: string, department = 'reception', ...others: string[]): Promise<User> {
     const { server, headers, logIn } = this.#panel;
     const own = headers(await logIn([role], department === '' ? [] : [department, ...others]));
-    return async (path, payload) => {
-      const request = payload === undefined ? {} : ({ method: 'POST', payload } as const);
+    return async (path, payload, method = 'POST') => {
+      const request = payload === undefined ? {} : { method, payload };
       const { statusCode, body } = await server.inject({ url: `/api/${path}`, headers: own, ...request });
       return { status: statusCode, body };
     };

@@ -12,7 +12,7 @@ import { loadSla } from '../../patients/tickets/sla.js';
 import { findTicket, planEvent } from '../../patients/tickets/ticket-store.js';
 import type { Respondent } from './model/step.js';
 import type { Contact } from './contact-store.js';
-import { findConfidant, isRated } from './model/anonymity.js';
+import { findConfidant, isRated, listRated } from './model/anonymity.js';
 import { isClinical } from './model/plan.js';
 import { CAUTION, LOW_SCORE, TASKS, TO_REVIEW, WITHHELD } from './model/ticket-texts.js';
 import type { ProgrammeParts } from './parts.js';
@@ -54,7 +54,11 @@ async function planTicket(
     ...rule?.partiesOf({ ...ticket, department }),
     ...(isWithheld
       ? { phone: '', description: WITHHELD }
-      : { patientRef: followed?.ref, phone: followed?.number ?? '' }),
+      : {
+          patientRef: followed?.ref,
+          phone: followed?.number ?? '',
+          ratedDepartments: map === undefined ? [] : listRated(map, plan),
+        }),
     channel: 'followUp',
     createdBy: '',
     createdWallMs: nowOf(parts.clock),

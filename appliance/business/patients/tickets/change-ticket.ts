@@ -31,7 +31,7 @@ import {
 import { isUnresolved } from './model/ticket-rules.js';
 
 type Columns = Record<string, SqlValue>;
-type Place = Pick<TicketRow, 'type' | 'department'> & Partial<Pick<TicketRow, 'rated'>>;
+type Place = Pick<TicketRow, 'type' | 'department'> & Partial<Pick<TicketRow, 'rated' | 'rated_departments'>>;
 
 const TEXT_FIELDS = ['subject', 'description', 'phone'] as const;
 const LISTED_FIELDS = ['type', 'department', 'owner', 'source', 'cause', 'concerned'] as const;

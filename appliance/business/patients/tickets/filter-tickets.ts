@@ -16,15 +16,21 @@ import type { TicketFilter } from './schemas.js';
 export const DUE =
   "CASE status WHEN 'open' THEN response_due_wall_ms WHEN 'inProgress' THEN resolution_due_wall_ms END";
 
+/**
+ * Leaves out the tickets for which `isRatedBy` holds. Its parameters are the account's name and its departments as JSON.
+ * The subquery keeps the indexes of the lists covering.
+ */
+export const IS_NOT_RATED = `rowid NOT IN (SELECT rowid FROM tickets WHERE rated = ? UNION ALL
+  SELECT tickets.rowid FROM tickets, json_each(rated_departments) WHERE rated_departments IS NOT NULL AND value IN ${LISTED})`;
+
 /** Selects the tickets for which `decideAccess` does not return `none`. */
-function scopeCondition({ staff, handled, name }: TicketScope): Statement {
-  // The subquery keeps the indexes of the lists covering.
-  const isNotRated = 'rowid NOT IN (SELECT rowid FROM tickets WHERE rated = ?)';
-  if (staff.kind === 'all') return [isNotRated, name];
+function scopeCondition({ staff, handled, name, departments }: TicketScope): Statement {
+  const account = [name, JSON.stringify(departments)];
+  if (staff.kind === 'all') return [IS_NOT_RATED, ...account];
   const own = JSON.stringify([...staff.ids]);
   return [
-    `${isNotRated} AND (department IN ${LISTED} OR owner IN ${LISTED} OR (department IN ${LISTED} AND type NOT IN ${LISTED}))`,
-    name,
+    `${IS_NOT_RATED} AND (department IN ${LISTED} OR owner IN ${LISTED} OR (department IN ${LISTED} AND type NOT IN ${LISTED}))`,
+    ...account,
     own,
     own,
     JSON.stringify(handled),

@@ -18,6 +18,8 @@ export interface NewTicket {
   readonly owner?: string | undefined;
   /** The name of an account that the ticket is about, such as a rated agent's. The ticket is hidden from that account. */
   readonly rated?: string | undefined;
+  /** The IDs of the departments that a survey rates. The ticket is hidden from their members. */
+  readonly ratedDepartments?: readonly string[];
   readonly source?: string | undefined;
   readonly cause?: string | undefined;
   readonly concerned?: string | undefined;
@@ -64,7 +66,7 @@ export function planOpenTicket(
   ticket: NewTicket,
 ): Statement {
   const createdWallMs = Math.floor(ticket.createdWallMs);
-  const { savedWallMs = createdWallMs } = ticket;
+  const { savedWallMs = createdWallMs, ratedDepartments = [] } = ticket;
   const owner = ticket.owner === ticket.department ? null : orNull(ticket.owner);
   // A department is not charged with the time before the ticket was sent to it.
   const due = findDueTimes(ticket.department, ticket.priority, owner === null ? createdWallMs : savedWallMs);
@@ -76,6 +78,7 @@ export function planOpenTicket(
     assignee: orNull(ticket.assignee),
     owner,
     rated: orNull(ticket.rated),
+    rated_departments: ratedDepartments.length === 0 ? null : JSON.stringify(ratedDepartments),
     source: orNull(ticket.source),
     cause: orNull(ticket.cause),
     concerned: orNull(ticket.concerned),

@@ -6,9 +6,10 @@ import type { DataContext, ServiceContext } from '../../base/context.js';
 import { scopeParameterOf, type Actor } from '../../base/model/actor.js';
 import { isSameNumber } from '../../base/model/directory-lookups.js';
 import { findCallPatient, type AgentCall } from '../access/index.js';
-import { conditionOf, DUE, matchIdentifier } from './filter-tickets.js';
+import { conditionOf, DUE, IS_NOT_RATED, matchIdentifier } from './filter-tickets.js';
 import {
   decideAccess,
+  isRatedBy,
   isSupervisor,
   isTicketStaff,
   listActions,
@@ -102,7 +103,7 @@ export async function listCallerTickets(
   const own = rows.filter((row) => decideAccess(actor, row) !== 'none');
   return {
     tickets: own.slice(0, CALLER_TICKETS_MAX).map((row) => summaryOf(context, actor, row)),
-    elsewhere: rows.filter((row) => !own.includes(row) && row.status !== 'closed' && row.rated !== actor.name)
+    elsewhere: rows.filter((row) => !own.includes(row) && row.status !== 'closed' && !isRatedBy(actor, row))
       .length,
   };
 }
@@ -138,11 +139,11 @@ export function selectTicketsToCall(actor: Actor): Statement {
       phone_hash, ${NEXT_DEPARTMENT}, ${CATEGORY}, status <> 'resolved' AND priority = 'urgent', ${since}, ${since},
       iif(department = ${NEXT_DEPARTMENT}, assignee, NULL)
     FROM tickets INDEXED BY tickets_unclosed WHERE status <> 'closed' AND (? IS NULL OR ${NEXT_DEPARTMENT} IN ${LISTED})
-      AND (status <> 'resolved' OR owner IS NOT NULL OR settler IS NOT NULL OR (type <> 'voicemail' AND created_by <> '')) AND rated IS NOT ?
+      AND (status <> 'resolved' OR owner IS NOT NULL OR settler IS NOT NULL OR (type <> 'voicemail' AND created_by <> '')) AND ${IS_NOT_RATED}
       AND ((status <> 'resolved' AND department IN ${LISTED})
         OR (IFNULL(concerned, '') NOT IN ${LISTED} AND (settler IS NULL OR (? AND department NOT IN ${LISTED}))))`;
   const [scope, own] = [scopeParameterOf(actor), JSON.stringify(actor.departments)];
-  return [sql, scope, scope, actor.name, own, own, Number(isSupervisor(actor)), own];
+  return [sql, scope, scope, actor.name, own, own, own, Number(isSupervisor(actor)), own];
 }
 
 /** Reads some of the tickets that `selectTicketsToCall` has selected. */

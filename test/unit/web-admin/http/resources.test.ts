@@ -1,10 +1,11 @@
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { configErrors } from '#cluster/schema/errors.js';
+import { withApproval } from '#web-admin/auth/approvals.js';
 import type { AuditEntryView } from '#web-admin/features/platform/audit/schemas.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { EMPTY_CONTROL, panelWith, type OpenedPanel } from '#test/support/panel/open-panel.js';
-import { assert, spec } from '#test/support/spec.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 const openPanel = panelWith('accounts', 'approvals', 'audit', 'calls', 'live', 'settings', 'staff');
 
@@ -203,6 +204,25 @@ spec('approvals', (it) => {
     await send(panel, 'POST', url, two, { decision: 'refuse' });
     assert.equal(await seen(), [['refused'], [], []]);
     assert.is((await send(panel, 'GET', '/api/approvals', other)).code, 'PANEL_NOT_ALLOWED');
+  });
+
+  it('do not wait for an account that has prepared their subject', async () => {
+    const panel = await openPanel();
+    const cookies = [];
+    for (const role of ['dutyManager', 'operations', 'operations']) cookies.push(await panel.logIn([role]));
+    const [requester, author] = panel.identity.options.cache.accounts;
+    const request = { kind: 'general', subject: 'a text', authorIds: [author!.accountId] } as const;
+    await assertRejects(
+      withApproval(panel.identity, requester!, request, () => undefined),
+      /two-person rule/,
+    );
+    await panel.clock.advance(200);
+    const counts = [];
+    for (const cookie of cookies)
+      counts.push(
+        ((await send(panel, 'GET', '/api/live', cookie)).body as unknown as SiteSnapshot).approvals.length,
+      );
+    assert.equal(counts, [1, 0, 1]);
   });
 
   it('end isolation by notifying the node on approval, and can be retried if that fails', async () => {

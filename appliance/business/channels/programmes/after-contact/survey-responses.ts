@@ -216,6 +216,7 @@ export class SurveyResponses {
       channel: row.channel === 'chat' ? 'chatSurvey' : 'callSurvey',
       contactId,
       rated: row.rated ?? undefined,
+      ratedDepartments: [row.department],
       patientRef: row.patientRef ?? undefined,
       phone,
       subject: `${LOW_SCORE}: ${String(row.score)}/5`,

@@ -23,6 +23,12 @@ export function isRated({ allClinics, clinics }: ClinicMap, plan: Rating, depart
   );
 }
 
+/** Lists the departments that a programme rates by their clinics or wards. */
+export function listRated(map: ClinicMap, plan: Rating): readonly string[] {
+  const owners = new Set(map.clinics.flatMap(({ departments }) => departments));
+  return [...owners].filter((departmentId) => isRated(map, plan, departmentId));
+}
+
 /** The map may have changed since the programme was saved. Returns undefined if every candidate is rated. */
 export function findConfidant(map: ClinicMap, plan: Rating): string | undefined {
   return [plan.lowScoreDepartment, plan.department, ...map.allClinics].find(

@@ -19,6 +19,8 @@ interface Placed {
   readonly concerned?: string | null;
   /** The name of the account that the ticket is about. */
   readonly rated?: string | null;
+  /** The IDs of the departments that the ticket's survey rates, as a JSON array. */
+  readonly rated_departments?: string | null;
   /** See `Parties`. */
   readonly settler?: string | null;
 }
@@ -34,8 +36,9 @@ export interface TicketScope {
   readonly staff: CallerScope;
   /** Covers the tickets that these departments have, except for the hidden types. */
   readonly handled: readonly string[];
-  /** The tickets about the account with this name are left out. */
+  /** The tickets that rate the account with this name, or one of these departments, are left out. */
   readonly name: string;
+  readonly departments: readonly string[];
 }
 
 const hasAny = ({ roles }: Account, wanted: readonly string[]): boolean =>
@@ -50,6 +53,7 @@ export function ticketScopeOf(account: Account): TicketScope {
     staff: isTicketStaff(account) ? callerScopeOf(account) : { kind: 'departments', ids: new Set() },
     handled: hasAny(account, ['handler']) ? account.departments : [],
     name: account.name ?? '',
+    departments: account.departments,
   };
 }
 
@@ -67,10 +71,16 @@ function maySettle(account: Account, { department, owner, concerned, settler }: 
 
 export const isSent = ({ owner }: Pick<Placed, 'owner'>): boolean => (owner ?? '') !== '';
 
+/** A ticket tells who has said what, so it is hidden from those whom it rates, whatever their roles. */
+export function isRatedBy({ name = '', departments }: Account, ticket: Placed): boolean {
+  const rated = JSON.parse(ticket.rated_departments ?? '[]') as readonly string[];
+  return ticket.rated === name || rated.some((id) => departments.includes(id));
+}
+
 export function decideAccess(account: Account, ticket: Placed): TicketAccess {
-  const { type, department, owner, rated } = ticket;
-  const { staff, handled, name } = ticketScopeOf(account);
-  if (rated === name) return 'none';
+  if (isRatedBy(account, ticket)) return 'none';
+  const { type, department, owner } = ticket;
+  const { staff, handled } = ticketScopeOf(account);
   const isSeen = isInScope(staff, department) || isInScope(staff, owner);
   if (isSeen && hasAny(account, AGENT_ROLES)) {
     if (maySettle(account, ticket)) return 'manage';

@@ -1,6 +1,7 @@
 import {
   findConfidant,
   isRated,
+  listRated,
   routeLowScore,
 } from '#appliance/business/channels/programmes/model/anonymity.js';
 import { cases } from '#test/support/cases.js';
@@ -25,6 +26,16 @@ cases<readonly [responsible: string, asked: string, purpose?: 'clinical']>(
     ['it rates a department that shares the ward', ['cardiology', 'nursing'], true],
     ['it does not rate a department with other wards', ['cardiology', 'neurology'], false],
     ['a clinical programme rates no department', ['cardiology', 'cardiology', 'clinical'], false],
+  ],
+);
+
+cases<readonly [responsible: string, purpose?: 'clinical']>(
+  'the departments that a programme rates',
+  ([department, own = purpose]) => listRated(MAP, { purpose: own, department }).join(),
+  [
+    ['are all with a ward for a hospital-wide programme', ['centre'], 'cardiology,nursing,neurology'],
+    ["are those that share a ward for a department's own", ['nursing'], 'cardiology,nursing'],
+    ['are none for a clinical programme', ['centre', 'clinical'], ''],
   ],
 );
 

@@ -73,6 +73,18 @@ spec('access to a ticket', (it) => {
     assert.equal(['lina', 'wang'].map(accessOf), ['none', 'manage']);
   });
 
+  for (const [roles, rated, expected] of [
+    ['dutyManager', '["ward","own"]', 'none'],
+    ['complianceOfficer', '["own"]', 'none'],
+    ['handler', '["own"]', 'none'],
+    ['dutyManager', '["ward"]', 'manage'],
+    ['dutyManager', '["owner"]', 'manage'],
+  ] as const)
+    it(`is ${expected} for ${roles} of the department "own" if the ticket's survey rates ${rated}`, () => {
+      const ticket = { department: 'own', owner: null, type: 'complaint', rated_departments: rated };
+      assert.is(decideAccess(accountOf(roles), ticket), expected);
+    });
+
   for (const [roles, status, owner, expected] of [
     ['handler', 'open', null, 'take reply'],
     ['handler', 'inProgress', 'other', 'take reply return'],
