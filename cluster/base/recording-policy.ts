@@ -11,5 +11,14 @@ export const RECORDING_CODECS = ['opus', 'g711'] as const;
 /** Applies to a department without a policy, and to outgoing and internal calls unless they have one. */
 export const DEFAULT_RECORDING_POLICY = { mode: 'onDemand', retentionClass: 'outpatient' } as const;
 
+/** Returns the mode for a new department: `always` if at least half of those that record at all are always recorded. */
+export function decideSiteRecordingMode(
+  departments: readonly { readonly recording?: { readonly mode: (typeof RECORDING_MODES)[number] } }[],
+): 'always' | 'onDemand' {
+  const modes = departments.map(({ recording = DEFAULT_RECORDING_POLICY }) => recording.mode);
+  const count = (mode: string): number => modes.filter((own) => own === mode).length;
+  return count('always') > 0 && count('always') >= count('onDemand') ? 'always' : 'onDemand';
+}
+
 /** The DTMF digit that the `recordingNotice` prompt names. */
 export const RECORDING_DECLINE_KEY = '9';

@@ -168,7 +168,8 @@ spec('departments and the calendar', { deadlineMs: 120_000 }, (it, before) => {
     await save();
     for (const gap of ['只能经转接到达', '还没有坐席或分机', '只能听到提示音']) await see(gap);
     await inspect('department');
-    const { id } = routing().departments.at(-1)!;
+    const { id, recording } = routing().departments.at(-1)!;
+    assert.is(recording?.mode, 'always', "as most of the site's departments");
     await edit('号码');
     await dialog().getByLabel('被叫号码').fill('01065129055');
     await save();

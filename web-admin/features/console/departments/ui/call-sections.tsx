@@ -1,5 +1,6 @@
 /** A department's numbers, hours and queue. */
 import type { ReactNode } from 'react';
+import { DEFAULT_RECORDING_POLICY } from '#cluster/base/recording-policy.ts';
 import { followsCalendar } from '#cluster/base/hospital-calendar.ts';
 import type { Settings } from '#cluster/schema/settings.ts';
 import { TELEPHONY_DEFAULTS } from '#cluster/schema/telephony-defaults.ts';
@@ -24,7 +25,7 @@ import { RuleForm } from '../../../telephony/routing/ui/rule-forms.tsx';
 import type { SettingsResponse } from '../../settings/schemas.ts';
 import { NumberField } from '../../settings/ui/settings-fields.tsx';
 import { listWays } from '../model/department-rules.ts';
-import { DEFAULT_RECORDING, DepartmentForm, type Department } from './department-form.tsx';
+import { DepartmentForm, type Department } from './department-form.tsx';
 import { Section, type SectionProps } from './section.tsx';
 
 type Queue = Settings['queues'][number];
@@ -97,7 +98,7 @@ export function NumbersSection({ setup, department: { id }, mayEdit, save }: Sec
 export function HoursSection({ setup: { routing }, department, mayEdit, save }: SectionProps): ReactNode {
   const translator = useTranslator();
   const { t, date, phone } = translator;
-  const { id, closedTo, voicemail, onCallNumber, recording = DEFAULT_RECORDING } = department;
+  const { id, closedTo, voicemail, onCallNumber, recording = DEFAULT_RECORDING_POLICY } = department;
   const whole = withOneCalendar(routing);
   const next = whole.calendar
     .toSorted((a, b) => a.first.localeCompare(b.first))

@@ -1,6 +1,7 @@
 /** The dialog for a department's name, opening hours and recording policy. */
 import { Form, Select } from 'antd';
 import type { ReactNode } from 'react';
+import { decideSiteRecordingMode, DEFAULT_RECORDING_POLICY } from '#cluster/base/recording-policy.ts';
 import { findDailyHours } from '#cluster/base/written-time.ts';
 import type { Routing } from '#cluster/schema/routing.ts';
 import { CheckboxField, Field, SelectField, TextField } from '#web-admin/ui/fields.tsx';
@@ -14,8 +15,6 @@ import { dayOptions, TimesField } from '../../../telephony/routing/ui/hours.tsx'
 
 export type Department = Row<'departments'>;
 
-/** What call control applies to a department without a policy. */
-export const DEFAULT_RECORDING = { mode: 'onDemand', retentionClass: 'outpatient' } as const;
 const OFFICE_HOURS = { days: [1, 2, 3, 4, 5], times: '08:00-17:00' };
 
 interface Values extends Omit<Department, 'id' | 'hours' | 'names'> {
@@ -28,7 +27,7 @@ interface Values extends Omit<Department, 'id' | 'hours' | 'names'> {
 
 function toValues({ hours, ...rest }: Partial<Department>): Partial<Values> {
   return {
-    recording: DEFAULT_RECORDING,
+    recording: DEFAULT_RECORDING_POLICY,
     ...rest,
     isAlways: hours === undefined && rest.id !== undefined,
     ignoresCalendar: hours?.ignoresCalendar === true,
@@ -87,7 +86,9 @@ export function DepartmentForm(props: {
     <FormFrame<Values>
       title={department?.names[language] ?? t('departmentPage.add')}
       width={1000}
-      initial={toValues(department ?? {})}
+      initial={toValues(
+        department ?? { recording: { ...DEFAULT_RECORDING_POLICY, mode: decideSiteRecordingMode(others) } },
+      )}
       saveText={t('rollout.save')}
       send={(values) => save(toDepartment(values, department))}
       close={close}
