@@ -94,21 +94,20 @@ function addKeyCommands(group: Command): void {
   )
     .addOption(custodianOption())
     .option('--replace-lost-token', 'give up the keys of a lost token, and generate new ones');
-  // Scripts and printed procedures may still use the aliases.
   addCommand(
     group,
     'lock',
     'log out of the token until "unlock", even across restarts',
     (vault) => vault('seal'),
     () => 'The vault is locked. Playback through this vault has stopped; recording continues.',
-  ).alias('seal');
+  );
   addCommand(
     group,
     'unlock',
     'log in to the token, with one attempt (reads the PIN from standard input)',
     async (vault) => vault('unseal', { pin: await readPin(false) }),
     () => 'The vault is unlocked.',
-  ).alias('unseal');
+  );
   addCommand(
     group,
     'store-pin',

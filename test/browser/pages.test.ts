@@ -205,7 +205,7 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
         const title = await pages.page.title();
         return title === wanted || notYet(title);
       });
-    await pages.goTo('calls');
+    await pages.goTo('supervisor');
     await isNamed('监控台 · Wardline');
     await pages.show({ emergencies: { waiting: 1, talking: 0, oldestWallMs: Date.now() } });
     await isNamed('● 监控台 · Wardline');
@@ -232,7 +232,7 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
       caller: { kind: 'trunk' as const, number: '13800138000', trunkId: 'main', seatId: '' },
       emergency: { trigger: 'lost', sinceWallMs, isExternal: false },
     };
-    await pages.goTo('calls', { calls: [call] });
+    await pages.goTo('supervisor', { calls: [call] });
     await page.getByText('未能回拨，需人工处理').waitFor();
     await page.getByRole('button', { name: '13800138000' }).click();
     await page.getByRole('button', { name: '人工处理' }).waitFor();

@@ -141,14 +141,10 @@ export class HttpsPeers implements PeersPort {
     } catch (error) {
       if (!isOperatingError(error, 'PANEL_BAD_REQUEST') || !error.message.includes(UNKNOWN_COMMAND))
         throw error;
-      if (method !== 'recentAlerts')
-        throw panelErrors.PANEL_NODE_UNAVAILABLE(
-          { node: nodeId, problem: `its release lacks "${method}"` },
-          error,
-        );
-      // Release 1.3 has a route instead. Two panels that do not hear each other would both send every alert.
-      const path = `/api/peer/alerts?known=${String(params['known'])}`;
-      return this.#request({ nodeId, method: 'GET', path, timeoutMs });
+      throw panelErrors.PANEL_NODE_UNAVAILABLE(
+        { node: nodeId, problem: `its release lacks "${method}"` },
+        error,
+      );
     }
   }
 

@@ -68,8 +68,6 @@ export interface Page extends Placement {
   readonly about?: TextKey;
   /** The place among the tabs or rows, lowest first. Positions go in tens, which leaves room for new pages. */
   readonly position: number;
-  /** Former addresses that this page has taken over, and where they lead: `{ 'missed-calls': 'tasks/missed' }`. */
-  readonly redirects?: Readonly<Record<string, string>>;
   /** Shown on the tab and on its menu entry. */
   readonly badge?: ComponentType<FrameProps>;
   /** A condition for opening the page, in addition to `roles`. */

@@ -4,7 +4,7 @@ import { Button, Layout, Spin, Tooltip } from 'antd';
 import { Suspense, useEffect, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import { isWallBoard } from '#appliance/business/base/model/roles.ts';
-import { findRedirect, hasHome } from '../navigation/model/plan-menu.ts';
+import { hasHome } from '../navigation/model/plan-menu.ts';
 import { decideReadOnly } from '../site-state/model/decide-read-only.ts';
 import { timeText, useTimeOfDay } from './clock.ts';
 import { useTexts } from './i18n.tsx';
@@ -133,7 +133,7 @@ function Content({ page: { component: Component, isLive } }: { readonly page: Pa
 export function Frame({ isDark, setDark }: ThemeProps): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const { strips, screens, redirects } = getInstalled();
+  const { strips, screens } = getInstalled();
   const [location, navigate] = useLocation();
   const [, name = '', detail] = location.split('/');
   const isOnWall = isWallBoard(account.roles);
@@ -143,19 +143,17 @@ export function Frame({ isDark, setDark }: ThemeProps): ReactNode {
   }, [isOnWall, name, navigate]);
   const { home, isKnown } = useMenu();
   if (home === undefined) throw new Error('no feature declares a page for every role');
-  const formerly = findRedirect(redirects, location.slice(1));
   // A role that lives in no entry starts on the first one, which may belong to an optional feature.
-  // Up to release 1.3, every role began at `overview`.
   const landing =
     ['', 'overview'].includes(name) && !isOnWall && (isKnown || hasHome(account.roles))
       ? home.route
       : undefined;
-  const moved = formerly ?? landing;
   useEffect(() => {
     // The history entry may carry an action (page-action.tsx).
-    if (moved !== undefined) navigate(`/${moved}`, { replace: true, state: window.history.state as unknown });
-  }, [moved, navigate]);
-  const [route] = moved?.split('/') ?? [name];
+    if (landing !== undefined)
+      navigate(`/${landing}`, { replace: true, state: window.history.state as unknown });
+  }, [landing, navigate]);
+  const route = landing ?? name;
   const pages = useAllowedPages();
   const page = pages.find((one) => one.route === route) ?? home;
   const main = (page.isSmall && pages.find((one) => one.route === 'settings')) ?? page;
@@ -192,8 +190,8 @@ export function Frame({ isDark, setDark }: ThemeProps): ReactNode {
               <screens.attention />
             </PageGuard>
           )}
-          {formerly === undefined && <Content key={main.route} page={main} />}
-          {formerly === undefined && main !== page && (
+          <Content key={main.route} page={main} />
+          {main !== page && (
             <SidePanel path={location.slice(1)} title={t(page.title)} over={main.route} width={720}>
               <div className="small-setting">
                 <Content key={page.route} page={page} />

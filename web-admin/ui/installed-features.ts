@@ -15,7 +15,6 @@ function combine(features: readonly UiFeature[]) {
   const pages = features.flatMap((feature) => feature.pages ?? []);
   return {
     pages: pages.sort((a, b) => placeOf(a) - placeOf(b) || a.position - b.position),
-    redirects: new Map(pages.flatMap(({ redirects = {} }) => Object.entries(redirects))),
     contactParts: features
       .flatMap(({ contactParts = [] }) => contactParts)
       .sort((a, b) => a.position - b.position),

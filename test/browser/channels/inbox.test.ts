@@ -189,7 +189,7 @@ spec('conversations in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await scene.queueChat('late', '这个药饭前吃还是饭后吃');
     await scene.setSeats('ready', 'talking');
     await scene.dispatch(['1001', '1002']);
-    await inspect('conversations', 'conversations', () =>
+    await inspect('conversations', 'supervisor', () =>
       page.locator('.console-lists tbody .plain-link').nth(3).waitFor(),
     );
     await page

@@ -106,7 +106,7 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
       },
       { deadlineMs: 30_000 },
     );
-    await pages.goTo('surveys');
+    await pages.goTo('programmes');
     await pages.setLanguage('en');
     await pages.show({});
   });

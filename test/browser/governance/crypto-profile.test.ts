@@ -41,7 +41,7 @@ spec('the Cryptography page', { deadlineMs: 120_000 }, (it) => {
     // The fake vault reports too little for the Keys section below.
     await page.route(/api\/vaults(\/backlog)?$/, (route) => route.fulfill({ json: [] }));
     const open = async (language: string): Promise<void> => {
-      await pages.goTo('cryptography');
+      await pages.goTo('keys/algorithms');
       await pages.setLanguage(language);
       await pages.show({});
     };

@@ -75,7 +75,7 @@ spec('data sharing in a browser', { deadlineMs: 200_000 }, (it, before) => {
       await page.getByRole('link', { name: /Referrals/ }).click();
       await shown('ZZ-0001');
       await inspect(`sharing${suffix}`);
-      await pages.goTo('access-report');
+      await pages.goTo('audit/patient');
       await page.locator('#identifier').fill('P0000001');
       await page.keyboard.press('Enter');
       await shown('Demo health centre');

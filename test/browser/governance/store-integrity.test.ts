@@ -29,7 +29,7 @@ spec('the Store integrity page', { deadlineMs: 120_000 }, (it) => {
       ['zh', '.zh-CN', '被添加或篡改'],
       ['en', '', 'Added or altered'],
     ] as const) {
-      await pages.goTo('integrity');
+      await pages.goTo('compliance/integrity');
       await pages.setLanguage(language);
       await pages.show({});
       await page.getByText(text).waitFor();

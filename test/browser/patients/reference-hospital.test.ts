@@ -62,7 +62,7 @@ spec('the reference hospital', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('reminds patients who have never called, and writes their replies to the HIS', async () => {
-    await scene.workAs('dutyManager', 'clinics');
+    await scene.workAs('dutyManager', 'departments/his/clinics');
     await ui.choose('负责全部门诊科室的科室', '总机');
     await ui.click('保存');
     await ui.see('已保存，立即生效');

@@ -12,7 +12,7 @@ spec('the Site keys page', { deadlineMs: 120_000 }, (it) => {
     t.defer(() => pages.close());
     const { page, panel } = pages;
     const open = async (language: string): Promise<void> => {
-      await pages.goTo('site-keys');
+      await pages.goTo('keys/site');
       await pages.setLanguage(language);
       await pages.show({});
     };

@@ -159,7 +159,7 @@ spec('staffing in a browser', { deadlineMs: 240_000 }, (it, before) => {
       answerRouting(panel, 2, parseRouting(paramsOf('proposeRouting')['config']));
       return { version: 2 };
     });
-    await inspect('suggestions', 'suggestions', () => page.locator('.suggestion').nth(2).waitFor());
+    await inspect('suggestions', 'forecast/suggestions', () => page.locator('.suggestion').nth(2).waitFor());
     await page.locator('.ant-card', { hasText: 'Test results' }).getByRole('button').click();
     await seeText('Dry run results for version 2');
     await capture('suggestion-trial');

@@ -197,7 +197,7 @@ export const steps: Steps = {
   },
 
   'gives the clinics to the reception': async ({ manager }) => {
-    await manager.open('clinics');
+    await manager.open('departments/his/clinics');
     await manager.choose('负责全部门诊科室的科室', '总机');
     await manager.click('保存');
     await manager.see('已保存，立即生效');

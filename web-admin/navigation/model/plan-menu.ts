@@ -104,16 +104,3 @@ export function planMenu<Page extends Placement>(
     home: (entries.find(({ name }) => name === findHome(roles)) ?? entries[0])?.tabs[0],
   };
 }
-
-/**
- * Returns the present address for a former one, or undefined if it has not moved. Addresses are the URL after `#/`.
- * @param redirects New addresses by former ones. The longest match decides, and the rest of the address is kept.
- */
-export function findRedirect(redirects: ReadonlyMap<string, string>, address: string): string | undefined {
-  const parts = address.split('/');
-  for (let length = parts.length; length > 0; length -= 1) {
-    const moved = redirects.get(parts.slice(0, length).join('/'));
-    if (moved !== undefined) return [moved, ...parts.slice(length)].join('/');
-  }
-  return undefined;
-}

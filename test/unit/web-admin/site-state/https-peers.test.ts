@@ -38,7 +38,6 @@ async function openPeers(t: TestContext, shown: Pair, known: string, listener: R
   return peers;
 }
 
-const ALERTS = { isReady: true, revision: 'r2', alerts: [] };
 const isUnavailable = (error: unknown): boolean =>
   isOperatingError(error) && error.code === 'PANEL_NODE_UNAVAILABLE';
 
@@ -84,23 +83,16 @@ spec('HttpsPeers', (it) => {
     await assertRejects(peers.snapshot('b'), isUnavailable);
   });
 
-  /** Answers as a panel of release 1.3.0 does. */
-  const release13: RequestListener = ({ url }, response) => {
+  /** Responds as a panel of the previous release does to a new command. */
+  const previousRelease: RequestListener = (_, response) => {
     const message = 'invalid request: "x" is not a node-to-node command';
     const error = { code: 'PANEL_BAD_REQUEST', message, action: 'a', retryable: false };
-    if (url === '/api/peer/alerts?known=r1') response.end(JSON.stringify(ALERTS));
-    else response.writeHead(400).end(JSON.stringify({ error }));
+    response.writeHead(400).end(JSON.stringify({ error }));
   };
-
-  it('hears the alerts of release 1.3, so that only one panel sends them during an upgrade', async (t) => {
-    const own = makeHospitalCertificate(makeFolder(t), 2);
-    const peers = await openPeers(t, own, own.cert, release13);
-    assert.equal(await peers.command('b', 'admin', 'recentAlerts', { known: 'r1' }), ALERTS);
-  });
 
   it('reports a peer whose release lacks a command as unavailable', async (t) => {
     const own = makeHospitalCertificate(makeFolder(t), 2);
-    const peers = await openPeers(t, own, own.cert, release13);
+    const peers = await openPeers(t, own, own.cert, previousRelease);
     await assertRejects(peers.command('b', 'admin', 'auditHeads'), isUnavailable);
   });
 

@@ -75,11 +75,4 @@ spec('the commands between panels', (it) => {
     for (const method of ['confirmAccount', 'startRestore', 'constructor'])
       await assertRejects(sendAsPeer(panel, method, {}), says('is not a node-to-node command'));
   });
-
-  it('give release 1.3 the same alerts on its route', async () => {
-    const panel = await openPanel();
-    const headers = { authorization: `Bearer ${await panel.identity.options.tokens.issuePeer()}` };
-    const answer = await panel.server.inject({ url: '/api/peer/alerts?known=', headers });
-    assert.equal(answer.json(), await sendAsPeer(panel, 'recentAlerts', { known: '' }));
-  });
 });

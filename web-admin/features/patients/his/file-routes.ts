@@ -90,7 +90,6 @@ export const fileRoutes = {
           {
             offset: Type.Integer({ minimum: 0 }),
             fileId: Type.Optional(text(64, hints.fileOffset.en)),
-            line: Type.Optional(Type.Integer({ minimum: 1, description: hints.fileOffset.en })),
           },
           { ...strict, description: hints.fileOffset.en },
         ),
@@ -107,9 +106,7 @@ export const fileRoutes = {
       }),
     ),
     async handle({ context, account, params: { interfaceId }, body, audit }) {
-      // A script for release 1.3.0 starts with a line number.
-      const { line, ...position } = body.position;
-      const request = { ...body, position, interfaceId, by: account.accountId };
+      const request = { ...body, interfaceId, by: account.accountId };
       const result = await admit(context, 'maintainIndex', { actor: account })('loadSlice', request);
       const detail = { recordsRead: String(result.records), recordsRefused: String(result.unreadable) };
       audit('hisFileLoaded', result.next.fileId, detail);

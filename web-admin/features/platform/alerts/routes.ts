@@ -200,14 +200,6 @@ export const routes = {
       return results;
     },
   }),
-  // Release 1.3 asks here. If it heard nothing during an upgrade, it would send every alert a second time.
-  'GET /api/peer/alerts': route({
-    summary: "Get this node's recent alerts (node to node, for release 1.3)",
-    access: 'peer',
-    query: Type.Object({ known: Type.String({ maxLength: 64 }) }),
-    response: PeerAlerts,
-    handle: ({ alerts, query }) => alerts.describeForPeer(query.known),
-  }),
 };
 
 declare module '#web-admin/http/contract.js' {

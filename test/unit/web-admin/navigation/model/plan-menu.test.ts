@@ -1,12 +1,6 @@
 import { ROLES } from '#cluster/schema/roles.js';
 import { assert, spec } from '#test/support/spec.js';
-import {
-  ENTRY_NAMES,
-  findRedirect,
-  planMenu,
-  type Menu,
-  type Placement,
-} from '#web-admin/navigation/model/plan-menu.js';
+import { ENTRY_NAMES, planMenu, type Menu, type Placement } from '#web-admin/navigation/model/plan-menu.js';
 
 /** The worst case: the user has a page in every entry. */
 const PAGES: readonly Placement[] = ENTRY_NAMES.map((entry) => ({ entry, about: entry }));
@@ -53,26 +47,4 @@ spec('the plan of the menu', (it) => {
     assert.equal(namesOf(before), namesOf(after).toSpliced(3, 1));
     assert.equal(after.entries[3], { name: 'outreach', tabs: [surveys, results] });
   });
-});
-
-spec('a former address', (it) => {
-  const redirects = new Map([
-    ['calls', 'console/calls'],
-    ['settings/own', 'my-account'],
-    ['recordings', 'contacts'],
-    ['recordings/requests', 'approvals'],
-  ]);
-  for (const [address, moved] of [
-    ['calls', 'console/calls'],
-    ['settings/own', 'my-account'],
-    ['recordings/c-1', 'contacts/c-1'],
-    ['recordings/requests/7', 'approvals/7'],
-    ['settings', undefined],
-    ['calls-today', undefined],
-    ['constructor', undefined],
-    ['', undefined],
-  ] as const)
-    it(`"${address}" leads to ${String(moved)}`, () => {
-      assert.is(findRedirect(redirects, address), moved);
-    });
 });

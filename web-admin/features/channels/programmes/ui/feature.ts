@@ -11,7 +11,6 @@ import { PROGRAMME_READERS } from '../model/results.ts';
 import { ProgrammesTodo } from './todo.tsx';
 
 const roles = [...SURVEY_VIEWERS, 'clinician'];
-const FORMER_PAGES = ['reminders', 'broadcasts', 'clinic-cancellations', 'follow-up', 'surveys'];
 
 export const programmes: UiFeature = {
   outcomeCharts: [{ position: 30, component: lazyPage(() => import('./follow-up-outcomes.tsx')) }],
@@ -47,7 +46,6 @@ export const programmes: UiFeature = {
       about: 'about.programmes',
       component: lazyPage(() => import('./programmes-page.tsx')),
       roles,
-      redirects: Object.fromEntries(FORMER_PAGES.map((route) => [route, 'programmes'])),
       todo: ProgrammesTodo,
       actions: [
         { title: 'programme.new', roles: PLAN_MANAGERS },

@@ -16,7 +16,6 @@ export const departments: UiFeature = {
       component: lazyPage(() => import('./departments-page.tsx')),
       roles: [...CALL_MANAGERS, ...CLINIC_MAP_READERS],
       todo: ClinicsTodo,
-      redirects: { clinics: 'departments/his/clinics' },
       actions: [
         { title: 'departmentPage.add', roles: OPERATOR_ROLES },
         { title: 'nav.clinics', path: 'departments/his/clinics', roles: CLINIC_MAP_READERS },

@@ -2,13 +2,11 @@
 import { Alert, Button, Flex } from 'antd';
 import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
-import { findRedirect } from '#web-admin/navigation/model/plan-menu.ts';
 import { audienceOf } from '#web-admin/site-state/model/alarm-audience.ts';
 import { isAftermath, isStage, type AlarmGroup } from '#web-admin/site-state/model/group-alarms.ts';
 import type { Alarm, SnapshotIncident } from '#web-admin/site-state/site-snapshot.ts';
 import { useNow } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { getInstalled } from '#web-admin/ui/installed-features.ts';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { HelpLink } from '#web-admin/ui/manual/help-link.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
@@ -56,8 +54,7 @@ function PageButton({ cause }: Pick<AlarmGroup, 'cause'>): ReactNode {
   const t = useTexts();
   const [routes] = audienceOf(cause.code);
   const pages = useAllowedPages();
-  for (const given of routes.split(' ')) {
-    const address = findRedirect(getInstalled().redirects, given) ?? given;
+  for (const address of routes.split(' ')) {
     const page = pages.find(({ route }) => route === address.split('/')[0]);
     if (page !== undefined)
       return (

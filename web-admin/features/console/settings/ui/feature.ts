@@ -20,7 +20,6 @@ export const settings: UiFeature = {
       about: 'about.callSettings',
       component: lazyPage(() => import('./hospital-settings.tsx')),
       roles: CALL_MANAGERS,
-      redirects: { 'settings/hospital': 'call-settings' },
     },
     {
       route: 'config-file',
@@ -31,7 +30,6 @@ export const settings: UiFeature = {
       about: 'about.configFile',
       component: lazyPage(() => import('../../../telephony/config-file/ui/config-file.tsx')),
       roles: OPERATOR_ROLES,
-      redirects: { 'settings/file': 'config-file' },
     },
     {
       route: 'system-info',
@@ -42,7 +40,6 @@ export const settings: UiFeature = {
       title: 'settings.siteTitle',
       about: 'about.systemInfo',
       component: lazyPage(() => import('./system-page.tsx')),
-      redirects: { 'settings/setUp': 'system-info' },
     },
     {
       route: 'my-account',
@@ -53,7 +50,6 @@ export const settings: UiFeature = {
       about: 'about.myAccount',
       component: lazyPage(() => import('./account-page.tsx')),
       actions: [{ title: 'settings.changePassword' }],
-      redirects: { 'settings/own': 'my-account' },
     },
   ],
 };

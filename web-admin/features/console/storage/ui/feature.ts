@@ -11,7 +11,6 @@ export const storage: UiFeature = {
       title: 'nav.storage',
       component: lazyPage(() => import('./storage-page.tsx')),
       roles: STORAGE_VIEWERS,
-      redirects: { 'recording-storage': 'storage' },
       actions: [{ title: 'storage.s3' }],
     },
   ],

@@ -19,7 +19,6 @@ export const compliance: UiFeature = {
       component: lazyPage(() => import('./compliance-page.tsx')),
       roles: [...COMPLIANCE_READERS, ...SEAL_READERS],
       actions: [{ title: 'nav.seals', path: 'compliance/integrity', roles: SEAL_READERS }],
-      redirects: { integrity: 'compliance/integrity' },
     },
     {
       route: 'audit',
@@ -33,7 +32,6 @@ export const compliance: UiFeature = {
         { title: 'auditPage.verification', path: 'audit/verification' },
         { title: 'accessReport.title', path: 'audit/patient' },
       ],
-      redirects: { 'access-report': 'audit/patient' },
     },
     {
       route: 'keys',
@@ -48,7 +46,6 @@ export const compliance: UiFeature = {
         { title: 'nav.siteKeys', path: 'keys/site', roles: ROTATION_ROLES },
         { title: 'nav.cryptoProfile', path: 'keys/algorithms' },
       ],
-      redirects: { 'site-keys': 'keys/site', cryptography: 'keys/algorithms' },
     },
   ],
 };

@@ -10,12 +10,6 @@ export const tasks: UiFeature = {
       listsPatients: true,
       entry: 'workspace',
       position: 20,
-      redirects: {
-        voicemail: 'tasks',
-        'missed-calls': 'tasks',
-        'call-lists': 'tasks',
-        'follow-up-calls': 'tasks',
-      },
       title: 'nav.tasks',
       component: lazyPage(() => import('./tasks-page.tsx')),
       roles: TASK_VIEWERS,

@@ -11,7 +11,6 @@ export const recovery: UiFeature = {
       route: 'recovery',
       entry: 'site',
       position: 30,
-      redirects: { drills: 'recovery', 'dr-status': 'recovery/replicas', promotion: 'recovery/promotion' },
       title: 'nav.recovery',
       component: lazyPage(() => import('./recovery-page.tsx')),
       menuRoles: OPERATION_READERS,

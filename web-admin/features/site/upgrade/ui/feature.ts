@@ -13,7 +13,6 @@ export const upgrade: UiFeature = {
       title: 'nav.upgrade',
       component: lazyPage(() => import('./upgrade-page.tsx')),
       roles: OPERATOR_ROLES,
-      redirects: { 'end-of-support': 'upgrade' },
       actions: [{ title: 'endOfSupport.title' }],
     },
   ],

@@ -13,7 +13,6 @@ export const phones: UiFeature = {
       position: 20,
       title: 'nav.phones',
       about: 'about.phones',
-      redirects: { agents: 'phones' },
       component: lazyPage(() => import('./phones-page.tsx')),
       roles: DEVICE_READERS,
       actions: [{ title: 'phone.add', roles: OPERATOR_ROLES }],

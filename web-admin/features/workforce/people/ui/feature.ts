@@ -16,7 +16,6 @@ export const people: UiFeature = {
       position: 10,
       title: 'nav.people',
       about: 'about.people',
-      redirects: { accounts: 'people' },
       component: lazyPage(() => import('./people-page.tsx')),
       roles: SITE_STAFF,
       todo: PeopleTodo,

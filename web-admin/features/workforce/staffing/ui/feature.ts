@@ -36,7 +36,6 @@ export const staffing: UiFeature = {
       component: lazyPage(() => import('./forecast-page.tsx')),
       roles: PLANNERS,
       actions: [{ title: 'suggestions.title', path: 'forecast/suggestions' }],
-      redirects: { suggestions: 'forecast/suggestions' },
     },
   ],
 };

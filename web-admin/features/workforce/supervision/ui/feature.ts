@@ -17,7 +17,6 @@ export const supervision: UiFeature = {
       menuRoles: CALL_MANAGERS,
       isLive: true,
       hasAttention: true,
-      redirects: { calls: 'supervisor', conversations: 'supervisor' },
       actions: [{ title: 'overview.wall', path: 'wall' }],
     },
   ],
