@@ -11,11 +11,11 @@ export const RECORDING_CODECS = ['opus', 'g711'] as const;
 /** Applies to a department without a policy, and to outgoing and internal calls unless they have one. */
 export const DEFAULT_RECORDING_POLICY = { mode: 'onDemand', retentionClass: 'outpatient' } as const;
 
-/** Returns the mode for a new department: `always` if at least half of those that record at all are always recorded. */
+/** Returns the mode for a new department: `always` if the site has chosen it at least as often as `onDemand`. */
 export function decideSiteRecordingMode(
   departments: readonly { readonly recording?: { readonly mode: (typeof RECORDING_MODES)[number] } }[],
 ): 'always' | 'onDemand' {
-  const modes = departments.map(({ recording = DEFAULT_RECORDING_POLICY }) => recording.mode);
+  const modes = departments.map(({ recording }) => recording?.mode);
   const count = (mode: string): number => modes.filter((own) => own === mode).length;
   return count('always') > 0 && count('always') >= count('onDemand') ? 'always' : 'onDemand';
 }

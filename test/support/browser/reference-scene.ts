@@ -5,7 +5,7 @@
 import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { FakeClock, RealClock } from '#cluster/base/clock.js';
-import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { PROGRAMME_PAGE_CONTRACT } from '#cluster/contracts/programmes.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import { Store } from '#cluster/store/store.js';
@@ -49,7 +49,9 @@ export async function openReferenceScene(t: TestContext) {
     for (const node of nodes) node.clock.skipMs(ms);
   };
   const tick = () => Promise.all(listAlive().map((node) => node.tick()));
-  skip(DAY_MS - ((Date.now() - 2 * HOUR_MS) % DAY_MS));
+  // The pages take the date from the browser's clock, so the nodes must stay on the same day.
+  const shiftMs = Date.parse(`${dayOf(Date.now(), 'Asia/Shanghai')}T10:00:00+08:00`) - Date.now();
+  for (const node of nodes) node.clock.shiftMs = shiftMs;
   const { clock } = nodes[0]!;
 
   const address = { host: HOST, databasePort: await findFreePort(), servicePort: await findFreePort() };

@@ -10,9 +10,10 @@ cases<readonly ((typeof RECORDING_MODES)[number] | undefined)[]>(
     ['is always if half of the departments are', ['always', 'onDemand'], 'always'],
     [
       'is on demand if only the emergency department is recorded',
-      ['always', 'onDemand', undefined],
+      ['always', 'onDemand', 'onDemand'],
       'onDemand',
     ],
+    ['does not follow the departments without a policy', ['always', undefined, undefined], 'always'],
     ['does not follow the confidential departments', ['always', 'never', 'never'], 'always'],
     ['is on demand on a site that records nothing', ['never'], 'onDemand'],
   ],
