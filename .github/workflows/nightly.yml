@@ -18,6 +18,8 @@ jobs:
       fail-fast: false
       matrix:
         command:
+          # CI runs only some page tests, and the features' SQL not on rqlited.
+          - npm run test:features -- test/contract/ test/browser/
           # A hosted job is stopped after six hours, so the long run is split by folder.
           - npm run test:long -- test/faults/
           - npm run test:long -- test/integration/

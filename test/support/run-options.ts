@@ -36,7 +36,7 @@ export interface RunOptions {
 
 export class UsageError extends Error {}
 
-/** Whether the suite is one of the two tiers that CI runs. */
+/** Whether the suite is one of the two tiers, from which CI takes its tests. */
 export function isTier(suite: Suite): boolean {
   return suite === 'main' || suite === 'features';
 }

@@ -5,6 +5,7 @@ import type { FileVerdict } from './run-verdict.js';
 import { countsText, type CaseResult } from './test-result.js';
 
 const INTERVAL_MS = 15_000;
+const FAILURES_REPEATED = 3;
 
 export class RunProgress {
   readonly #total: number;
@@ -12,8 +13,13 @@ export class RunProgress {
   readonly #startMs = performance.now();
   readonly #running = new Set<string>();
   readonly #counts = { passed: 0, failed: 0, skipped: 0 };
+  readonly #failures: string[] = [];
   readonly #timer = setInterval(() => {
-    this.#say(`so far ${countsText(this.#counts)}; running ${[...this.#running].join(', ')}`);
+    // CI may keep only the end of the output, also of a run that it has stopped before the summary.
+    const failures = this.#failures.slice(0, FAILURES_REPEATED).map((failure) => `; failed: ${failure}`);
+    this.#say(
+      `so far ${countsText(this.#counts)}; running ${[...this.#running].join(', ')}${failures.join('')}`,
+    );
   }, INTERVAL_MS);
   #finished = 0;
 
@@ -28,8 +34,10 @@ export class RunProgress {
     this.#running.add(file);
     return ({ status, suite, name }) => {
       this.#counts[status] += 1;
-      if (status === 'failed') this.#say(`FAIL ${file}: ${suite}: ${name}`);
-      else if (file === STORIES) this.#say(`story ${status}: ${name}`);
+      if (status === 'failed') {
+        this.#failures.push(`${suite}: ${name}`);
+        this.#say(`FAIL ${file}: ${suite}: ${name}`);
+      } else if (file === STORIES) this.#say(`story ${status}: ${name}`);
     };
   }
 

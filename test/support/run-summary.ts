@@ -104,11 +104,7 @@ export function totalCounts(verdicts: readonly FileVerdict[]): Counts {
 
 const SUITES = [
   ['main', 'npm test', 'unit tests, simulations, and a power cut on a lab site'],
-  [
-    'features',
-    'npm run test:features',
-    'simulations, contract tests, pages and the other stories; CI runs them too',
-  ],
+  ['features', 'npm run test:features', 'simulations, contract tests, pages and the other stories'],
   ['long', 'npm run test:long', 'real failures, fuzzing and installations'],
   ['interop', 'npm run test:interop', 'third-party peers'],
 ] as const;

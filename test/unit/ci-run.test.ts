@@ -1,16 +1,15 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { listTests, parseTestArguments, selectTests } from '#ops/tooling/setup/test-selection.mjs';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-
-const WHOLE_RUN = 'test --silent -- test/ --static-checks --fail-on-skip';
 
 /** Runs the script with this shell command in place of the tests. @returns Its exit code and its last line. */
 function runCi(t: TestContext, tests: string): unknown[] {
   const folder = makeFolder(t);
   cpSync(`${projectRoot}/.ci`, `${folder}/.ci`, { recursive: true });
-  writeFileSync(`${folder}/npm`, `#!/bin/sh\n[ "$*" = "${WHOLE_RUN}" ] || exit 2\n${tests}\n`, {
+  writeFileSync(`${folder}/npm`, `#!/bin/sh\n${tests}\n`, {
     mode: 0o755,
   });
   const { status, stdout } = spawnSync('bash', [`${folder}/.ci/run`], {
@@ -20,7 +19,22 @@ function runCi(t: TestContext, tests: string): unknown[] {
 }
 
 spec('the CI script', (it) => {
-  it('runs the static checks and both tiers, and ends with their count', (t) => {
+  it('runs the static checks and every test of both tiers, except for some page tests', (t) => {
+    const file = `${makeFolder(t)}/arguments`;
+    runCi(t, `echo "$@" > ${file}`);
+    const [, args = ''] = readFileSync(file, 'utf8').trim().split(' -- ');
+    const { suite, words, values } = parseTestArguments(args.split(' '));
+    const all = listTests(projectRoot);
+    const selected = new Set(selectTests(all, { suite, words }));
+    const leftOut = selectTests(all, { suite, words: ['test/'] }).filter((test) => !selected.has(test));
+    assert.equal(
+      leftOut.filter((test) => !test.startsWith('test/browser/')),
+      [],
+    );
+    assert.equal([values['static-checks'], values['fail-on-skip']], [true, true]);
+  });
+
+  it('ends with the count of the tests', (t) => {
     assert.equal(runCi(t, 'echo "3 passed, 0 failed, 0 skipped"'), [0, '3 passed, 0 failed, 0 skipped']);
   });
 

@@ -109,7 +109,7 @@ export function listTests(folder) {
 
 /**
  * @param {string} test
- * @returns {Suite} A file in a folder that is not named here belongs to the second tier, so it runs in CI.
+ * @returns {Suite} A file in a folder that is not named here belongs to the second tier.
  */
 export function suiteOf(test) {
   if (SLOW_TESTS.some((slow) => test.startsWith(slow))) return 'features';

@@ -1,12 +1,14 @@
 /** Finds the SQL statements of a compiled module whose text does not depend on a value at run time. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import ts from 'typescript';
+import { projectRoot, readProjectFiles } from '../project-files.js';
 
 /** Upper case and a second word tell SQL from prose, and from the SIP method UPDATE. */
 const STATEMENT = /^\s*(SELECT\s|WITH\s.*\sAS\s|(INSERT|REPLACE)\s.*INTO\s|UPDATE\s.*\sSET\s|DELETE FROM\s)/s;
-export const MENTIONS_SQL = /\b(SELECT|INTO|UPDATE|DELETE FROM)\s/;
+const MENTIONS_SQL = /\b(SELECT|INTO|UPDATE|DELETE FROM)\s/;
 
 const BUILT_INS: Readonly<Record<string, unknown>> = { Array, JSON, Math, Number, Object, String, undefined };
 
@@ -75,7 +77,7 @@ function findFixedText(node: ts.Node): string | undefined {
 }
 
 /** @param path An absolute path. Modules that lend the statements a constant are imported. */
-export function findFixedStatements(path: string): readonly string[] {
+function findFixedStatements(path: string): readonly string[] {
   const found: string[] = [];
   const visit = (node: ts.Node): void => {
     const text = findFixedText(node);
@@ -84,4 +86,19 @@ export function findFixedStatements(path: string): readonly string[] {
   };
   visit(ts.createSourceFile(path, readFileSync(path, 'utf8'), ts.ScriptTarget.Latest, true));
   return found;
+}
+
+/** The store qualification has tables of its own, the HIS's database another dialect, and an earlier release its own schema. */
+const PRODUCT_SOURCE =
+  /^(?!test\/|ops\/qualify\/|ops\/backup\/earlier\/migrations\/|.*\/his\/reference\/|.*\/mapped\/sql\/|.*\/his\/model\/form-values|.*\/ui\/).*[.]ts$/;
+
+/** Lists the fixed statements that the product sends to its store or its archive. */
+export function listProductStatements(): readonly (readonly [path: string, sql: string])[] {
+  return [...readProjectFiles()]
+    .filter(([path, text]) => PRODUCT_SOURCE.test(path) && MENTIONS_SQL.test(text))
+    .flatMap(([path]) =>
+      findFixedStatements(join(projectRoot, 'dist', path.replace(/ts$/, 'js'))).map(
+        (sql) => [path, sql] as const,
+      ),
+    );
 }

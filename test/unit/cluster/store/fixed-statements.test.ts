@@ -1,10 +1,8 @@
 /** Prepares the product's fixed SQL on the migrated schema. SQLite then resolves every table, column, index and trigger. */
-import { join } from 'node:path';
 import { SqliteDatabase } from '#cluster/archive/sqlite-database.js';
 import { MIGRATIONS, planMigration } from '#cluster/store/migrations.js';
-import { projectRoot, readProjectFiles } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
-import { findFixedStatements, MENTIONS_SQL } from '#test/support/store/fixed-statements.js';
+import { listProductStatements } from '#test/support/store/fixed-statements.js';
 
 const MIGRATED = MIGRATIONS.flatMap((migration) => planMigration(migration, 0));
 /** Every replica evaluates a write by itself, and would get another value from these. */
@@ -48,20 +46,7 @@ spec('the fixed SQL statements', { deadlineMs: 60_000 }, (it) => {
     t.defer(() => {
       database.close();
     });
-    // The store qualification has tables of its own, the HIS's database another dialect, and an earlier release its own schema.
-    const statements = [...readProjectFiles()]
-      .filter(
-        ([path, text]) =>
-          /^(?!test\/|ops\/qualify\/|ops\/backup\/earlier\/migrations\/|.*\/his\/reference\/|.*\/mapped\/sql\/|.*\/his\/model\/form-values|.*\/ui\/).*[.]ts$/.test(
-            path,
-          ) && MENTIONS_SQL.test(text),
-      )
-      .flatMap(([path]) =>
-        findFixedStatements(join(projectRoot, 'dist', path.replace(/ts$/, 'js'))).map(
-          (sql) => [path, sql] as const,
-        ),
-      );
-
+    const statements = listProductStatements();
     assert.equal(findProblems(database, statements), []);
     const writes = [...MIGRATED, ...statements.map(([, sql]) => [sql])].map(([sql]) => sql);
     assert.equal(
