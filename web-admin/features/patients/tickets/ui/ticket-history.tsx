@@ -15,9 +15,11 @@ import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { codeText, fixText, useI18n } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { toBase64 } from '#web-admin/ui/upload.ts';
-import { minuteText } from '#cluster/base/formats.ts';
+import { minuteText, NO_VALUE } from '#cluster/base/formats.ts';
 import { useReloadTickets, useTicketForms } from './ticket-parts.tsx';
 
+/** The history says that these have changed, without their new values. */
+const TEXTS_NOT_SHOWN = ['subject', 'description', 'phone', 'fields'];
 const VALUE_TEXTS: Readonly<Record<string, string>> = {
   status: 'ticketStatus',
   priority: 'ticketPriority',
@@ -114,7 +116,8 @@ function Entry({ event }: { readonly event: TicketEvent }): ReactNode {
   const describe = ({ name, value }: TicketEvent['detail'][number]): string => {
     if (name === 'stage') return codeText(t, 'ticketStage', value);
     const field = codeText(t, 'ticketField', name);
-    if (value === '') return name === 'assignee' ? t('tickets.unassigned') : field;
+    if (value === '' && name === 'assignee') return t('tickets.unassigned');
+    if (value === '') return TEXTS_NOT_SHOWN.includes(name) ? field : `${field} → ${NO_VALUE}`;
     return `${field} → ${codeText(t, VALUE_TEXTS[name] ?? '', nameOf(name, value))}`;
   };
   return (
