@@ -156,7 +156,7 @@ const PURE_RULES =
 const BROWSER = '^web-admin/(ui|features/[^/]+/[^/]+/ui)/';
 /** The modules of cluster/base that need nothing from Node.js. */
 const BROWSER_BASE =
-  '^cluster/base/(bytes-text|calendar|hospital-calendar|decode-text|durations|formats|json|lists|lookup-by|masks|national-holidays|next-id|plain-text|request-hints|telephone-number|text-table|trunk-name|vault-pin|written-phones|written-time)[.]ts$';
+  '^cluster/base/(bytes-text|calendar|hospital-calendar|decode-text|durations|formats|json|lists|lookup-by|masks|national-holidays|next-id|plain-text|recording-policy|request-hints|telephone-number|text-table|trunk-name|vault-pin|written-phones|written-time)[.]ts$';
 const MESSAGES = '^web-admin/features/[^/]+/[^/]+/messages[.]ts$';
 /** The panel takes the status and the texts of an error from its catalogue, whichever process raises it. */
 const CATALOGUES = '[/-]errors[.]ts$';
