@@ -360,6 +360,28 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(await seenBy('dutyManager', 'complaints'), [true, true]);
     assert.equal(await seenBy('dutyManager', 'pharmacy'), [false, false]);
     assert.equal(await seenBy('supervisor', 'complaints', 'pharmacy'), [false, false]);
+
+    // The preview of an import must not confirm a guessed number.
+    const rated = await scene.user('dutyManager', 'pharmacy');
+    const [numbered] = await query('SELECT number FROM tickets');
+    const guess = async (phone: string) => {
+      const file = `工单编号,主题,type,department,phone\n${String(numbered!['number'])},满意度低分 Low survey score,complaint,reception,${phone}`;
+      const fileBase64 = Buffer.from(file).toString('base64');
+      const { preview } = await json<ImportResponse<object>>(rated('tickets/import', { fileBase64 }));
+      return [preview.problems.map(({ field }) => field), preview.rows.map(({ action }) => action)];
+    };
+    assert.equal(await guess(person(1).number), await guess(person(2).number));
+
+    // There the ticket would be on no task list.
+    const manager = await scene.user('dutyManager', 'complaints');
+    const [ticket] = await query('SELECT ticket_id, revision FROM tickets');
+    const [path, revision] = [`tickets/${String(ticket!['ticket_id'])}`, ticket!['revision']];
+    const refusals = [
+      await manager(`${path}/steps`, { revision, step: 'dispatch', department: 'pharmacy', text: '' }),
+      await manager(path, { revision, change: { department: 'pharmacy' } }, 'PATCH'),
+      await manager(path, { revision, change: { owner: 'pharmacy' } }, 'PATCH'),
+    ];
+    for (const { body } of refusals) assert.match(body, 'is rated by this ticket');
   });
 
   it('name no patient in a complaint if the complaints office is a rated department', async (t) => {

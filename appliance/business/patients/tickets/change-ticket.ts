@@ -27,6 +27,7 @@ import {
   HIDDEN_FROM_HANDLERS,
   isTicketStaff,
   listActions,
+  ratedDepartmentsOf,
 } from './model/ticket-access.js';
 import { isUnresolved } from './model/ticket-rules.js';
 
@@ -225,6 +226,10 @@ async function saveChange(
   const { store, dataKey, nextId, clock } = context;
   const nowWallMs = nowOf(clock);
   const columns = codedChanges(context, ticket, change);
+  // A rated department cannot see the ticket, so it would never answer.
+  for (const name of ['department', 'owner'] as const)
+    if (name in columns && ratedDepartmentsOf(ticket).includes(String(columns[name])))
+      throw badField(name, 'is rated by this ticket', ticketHints.ratedDepartment.en);
   const oldFields = fieldsOf(context, ticket);
   const fields = { ...oldFields, ...change.fields };
   const edited = Object.keys(fields).filter((id) => fields[id] !== valueIn(oldFields, id));

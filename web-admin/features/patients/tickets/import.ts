@@ -10,7 +10,7 @@ import {
   ticketForms,
 } from '#appliance/business/patients/tickets/index.js';
 import { ticketHints } from '#appliance/business/patients/tickets/model/hints.js';
-import { decideAccess } from '#appliance/business/patients/tickets/model/ticket-access.js';
+import { decideAccess, isRatedBy } from '#appliance/business/patients/tickets/model/ticket-access.js';
 import {
   BUILT_IN_FIELDS,
   findFormProblems,
@@ -147,7 +147,11 @@ export async function importTickets(
       context,
       planned.map(({ ticket }) => ticket),
     );
-    return planned.map((one, at) => ({ ...one, known: known[at] }));
+    return planned.map((one, at) => {
+      // A comparison with a ticket that rates the user would confirm a guess of who has answered.
+      const match = known[at];
+      return { ...one, known: match && isRatedBy(actor, match.row) ? undefined : match };
+    });
   };
   return runImport(call, {
     schema: Type.Object({ ...TicketRow.properties, ...extraSchemas }) as typeof TicketRow,

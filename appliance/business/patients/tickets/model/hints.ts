@@ -64,6 +64,10 @@ export const ticketHints = defineHints('ticket', {
     en: 'Change the type first: handlers do not see voicemail or risk cases.',
     zh: '科室经办人看不到语音留言和风险核查工单，请先修改工单类型。',
   },
+  ratedDepartment: {
+    en: 'A rated department must not learn who has answered. Open a new ticket for it, without the patient and the answers.',
+    zh: '被评价的科室不得知晓答复人。如需该科室处理，请另建一张不含患者信息和答复的工单。',
+  },
   systemType: {
     en: 'Choose another type: only Wardline opens tickets of this one.',
     zh: '该类型的工单只能由系统创建，请选择其他类型。',

@@ -71,10 +71,12 @@ function maySettle(account: Account, { department, owner, concerned, settler }: 
 
 export const isSent = ({ owner }: Pick<Placed, 'owner'>): boolean => (owner ?? '') !== '';
 
+export const ratedDepartmentsOf = (ticket: Pick<Placed, 'rated_departments'>): readonly string[] =>
+  JSON.parse(ticket.rated_departments ?? '[]') as readonly string[];
+
 /** A ticket tells who has said what, so it is hidden from those whom it rates, whatever their roles. */
 export function isRatedBy({ name = '', departments }: Account, ticket: Placed): boolean {
-  const rated = JSON.parse(ticket.rated_departments ?? '[]') as readonly string[];
-  return ticket.rated === name || rated.some((id) => departments.includes(id));
+  return ticket.rated === name || ratedDepartmentsOf(ticket).some((id) => departments.includes(id));
 }
 
 export function decideAccess(account: Account, ticket: Placed): TicketAccess {
