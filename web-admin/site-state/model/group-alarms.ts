@@ -38,6 +38,8 @@ const RULES: readonly Rule[] = [
   ['nodeOffline', 'notReplicated recorder.recordingMirrorDown'],
   [SITE_DOWN, 'takenOver vault.unreachable archiveWaiting testsOverdue'],
   ['primarySiteDown', 'testCallFails'],
+  // A node that returns after a promotion stops its store to replace it.
+  ['fenced', 'daemonDown', ['node', 'node']],
   ['drServing', 'fenced isolated nodeOffline callsDown addressFailedOver addressUnassigned'],
   [
     `${SITE_DOWN} ${OFFLINE}`,

@@ -46,6 +46,10 @@ const CASES: Readonly<Record<string, readonly (readonly string[])[]>> = {
   'one node back while the DR site serves': [
     ['drServing', 'fenced! node=a', 'nodeOffline! node=b', 'addressFailedOver homeNodeId=b'],
   ],
+  'a returned node that replaces its store': [
+    ['drServing', 'fenced! node=a', 'daemonDown node=a daemon=rqlited'],
+    ['daemonDown node=d daemon=rqlited'],
+  ],
   'a server room on battery': [['upsOnBattery node=a', 'upsOnBattery node=b']],
   'a battery that runs out': [['upsBatteryCritical! node=a', 'upsOnBattery node=a'], ['upsOnBattery node=b']],
   'a WAN outage': [
