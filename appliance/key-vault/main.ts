@@ -28,7 +28,7 @@ import { vaultErrors } from './errors.js';
 import type { PeerVault } from './keys/rewrap.js';
 import { SOFT_HSM_MODULE, softHsmConfigFile } from './token/soft-hsm.js';
 import { testToken } from './token/test-token.js';
-import { Token } from './token/token.js';
+import { Token, type TokenOptions } from './token/token.js';
 import { createVault } from './vault.js';
 
 const FLAGS = ['--auto-init', '--demo-login', '--test-token'];
@@ -73,14 +73,19 @@ async function main(): Promise<void> {
   const {
     WARDLINE_TOKEN_MODULE: modulePath = config.module,
     WARDLINE_TOKEN_LABEL: label = config.tokenLabel,
+    // Another token's driver may be a build of SoftHSM2 too.
+    SOFTHSM2_CONF: driverConfig = '',
   } = process.env;
-  const token = {
-    module: modulePath ?? SOFT_HSM_MODULE,
-    label: label ?? DEFAULT_TOKEN_LABEL,
+  const describeToken = (module: string, configFile: string, name = DEFAULT_TOKEN_LABEL): TokenOptions => ({
+    module,
+    label: name,
     configure: () => {
-      if (modulePath === undefined) process.env['SOFTHSM2_CONF'] = softHsmConfigFile(folder);
+      process.env['SOFTHSM2_CONF'] = configFile;
     },
-  };
+  });
+  const softLabel = config.module === undefined ? config.tokenLabel : undefined;
+  const softToken = describeToken(SOFT_HSM_MODULE, softHsmConfigFile(folder), softLabel);
+  const token = modulePath === undefined ? softToken : describeToken(modulePath, driverConfig, label);
   if (args.includes('--test-token')) {
     const tested = new Token(token);
     try {
@@ -101,6 +106,7 @@ async function main(): Promise<void> {
     peerVault: findPeerVault(site, config.id, credentials),
     folder,
     token,
+    softToken,
     isOwnSoftHsm: modulePath === undefined,
     isSeparateHost: config.isSeparateHost,
     pinFile: choosePinFile(folder),

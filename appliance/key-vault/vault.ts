@@ -1,5 +1,5 @@
 /** Assembles the key vault, and implements its two contracts. */
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { utcDayOf } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { Clock } from '#cluster/base/clock.js';
@@ -31,9 +31,11 @@ import { ClockGuard } from './clock-guard.js';
 import { refusal, vaultErrors } from './errors.js';
 import { Journal } from './journal/journal.js';
 import { DrillKey } from './keys/drill-key.js';
+import { FormerToken } from './keys/former-token.js';
 import { KeyExports } from './keys/key-export.js';
 import { CERTIFICATE_NAMES, duePeriod } from './keys/key-plan.js';
 import { Keyring } from './keys/keyring.js';
+import { ReplacedTokens } from './keys/replaced-tokens.js';
 import { Retention } from './keys/retention.js';
 import { readVaultFingerprint, Rewrapper, type PeerVault } from './keys/rewrap.js';
 import { VaultLock } from './keys/vault-lock.js';
@@ -57,6 +59,8 @@ export interface VaultOptions {
   readonly peerVault: PeerVault | undefined;
   readonly folder: string;
   readonly token: TokenOptions;
+  /** The default SoftHSM2. While `token` is another one, it has the keys from before the move. */
+  readonly softToken: TokenOptions;
   /** True for the default SoftHSM2, whose token the vault creates itself. */
   readonly isOwnSoftHsm: boolean;
   /** On a node, root has the token as well as the clock, so only a separate host guards its clock. */
@@ -84,9 +88,18 @@ function createParts(options: VaultOptions) {
     options;
   const journal = new Journal(`${folder}/journal.jsonl`, clock, log);
   const token = new Token(options.token);
-  const keyring = new Keyring({ siteId, vaultId, token, journal, clock });
+  const formerToken = new FormerToken(new Token(options.softToken), token, journal);
+  const keyring = new Keyring({ siteId, vaultId, token, formerToken: formerToken.token, journal, clock });
   const softHsmFolder = options.isOwnSoftHsm ? folder : undefined;
-  const vaultLock = new VaultLock({ token, keyring, journal, softHsmFolder, pinFile, isAutoInit });
+  const vaultLock = new VaultLock({
+    token,
+    formerToken,
+    keyring,
+    journal,
+    softHsmFolder,
+    pinFile,
+    isAutoInit,
+  });
   const approvers = new Approvers(journal, options.isDemoLogin);
   const retention = new Retention({ siteId, vaultId, keyring, approvers, journal, clock });
   const witness = new AuditWitness({ nodeIds, credentials, journal, clock });
@@ -101,7 +114,7 @@ function createParts(options: VaultOptions) {
   });
   const certificates = (): VaultCertificates => {
     vaultLock.requireInitialised();
-    const missing = new Set(keyring.missing.map(({ fingerprint }) => fingerprint));
+    const usable = new Set(keyring.usableKeys.map(({ fingerprint }) => fingerprint));
     return {
       vaultId,
       encryption: {
@@ -111,9 +124,7 @@ function createParts(options: VaultOptions) {
       },
       signing: keyring.certificate('export'),
       destruction: keyring.certificate('destruction'),
-      keys: retention
-        .listKeys()
-        .filter((key) => key.destroyedWallMs === null && !missing.has(key.fingerprint)),
+      keys: retention.listKeys().filter(({ fingerprint }) => usable.has(fingerprint)),
     };
   };
   const rewrapper = new Rewrapper({
@@ -139,6 +150,8 @@ function createParts(options: VaultOptions) {
     clockGuard: options.isSeparateHost === true ? new ClockGuard(folder, clock) : undefined,
     drillKey: new DrillKey(token, journal),
     keyExports: new KeyExports({ ...options, keyring, journal }),
+    formerToken,
+    replacedTokens: new ReplacedTokens({ ...options, keyring, journal }),
     refusals: new Refusals(journal, clock),
   };
 }
@@ -159,6 +172,7 @@ function describe(parts: Parts): VaultStatus {
     clock,
   } = parts;
   const keys = retention.listKeys();
+  const replacedTokens = vaultLock.state === 'unsealed' && parts.replacedTokens.state;
   return {
     vaultId,
     state: vaultLock.state,
@@ -167,6 +181,7 @@ function describe(parts: Parts): VaultStatus {
     retentionYears: retention.years,
     hasWeakPin: vaultLock.hasWeakPin,
     hasOfferedExport: parts.keyExports.hasOffer,
+    ...(replacedTokens && { replacedTokens }),
     approvers: approvers.list(),
     auditHeads: witness.heads,
     breakGlass: accesses.breakGlass,
@@ -245,6 +260,10 @@ function panelHandlers(parts: Parts, peer: string): Handlers<KeyVaultContract> {
     destroyKey: whenUnlocked(({ fingerprint, recordings }) => {
       parts.clockGuard?.refuseIf('ahead');
       return retention.destroyKey(peer, fingerprint, recordings);
+    }),
+    confirmReplacedUnused: whenUnlocked(({ fingerprints }) => {
+      parts.replacedTokens.confirmUnused(fingerprints);
+      return DONE;
     }),
     exportKeys: whenUnlocked(() => parts.keyExports.export(peer)),
     offerKeys: ({ exports }) => {
@@ -331,6 +350,7 @@ function consoleHandlers(parts: Parts, restart: () => Promise<void>): Handlers<V
       peerFingerprint: rewrapper.peerFingerprint,
       journal: journal.head,
       primaryKeyLabels: keyring.primaryLabels,
+      canMoveKeys: hasSoftHsmToken(parts.folder) && keyring.formerKeys.length === 0,
       needsNewPin: parts.isOwnSoftHsm && !hasSoftHsmToken(parts.folder),
     }),
     certificates,
@@ -338,6 +358,21 @@ function consoleHandlers(parts: Parts, restart: () => Promise<void>): Handlers<V
       const custodians = parseCustodians(names);
       await vaultLock.holdCeremony(custodians, pin, isReplacingLostToken);
       return describeCeremony(custodians);
+    },
+    moveKeys: async ({ custodians: names, ...pins }) => {
+      const custodians = parseCustodians(names);
+      // The vault would try the stored PIN at its next start, and use up one of the new token's few attempts.
+      await vaultLock.moveToHardware(custodians, pins, () => {
+        rmSync(`${parts.folder}/pin`, { force: true });
+      });
+      return describeCeremony(custodians);
+    },
+    deleteReplacedTokens: ({ custodians }) => {
+      vaultLock.requireUnlocked();
+      parts.replacedTokens.delete(parseCustodians(custodians), () => {
+        parts.formerToken.token.disconnect();
+      });
+      return DONE;
     },
     ceremonyRecord: ({ custodians }) => describeCeremony(parseCustodians(custodians)),
     seal: () => {

@@ -18,6 +18,17 @@ export const requestErrors = defineErrors({
       zh: '未找到该记录，可能已结束、已删除或您无权查看。请刷新列表。',
     },
   },
+  PANEL_REVISION_REQUIRED: {
+    message: 'the request does not say which revision of the settings it replaces',
+    action:
+      'Read the settings, and send their revision. To replace them whatever they are, send the header "x-wardline-revision: *".',
+    retryable: false,
+    status: 428,
+    page: {
+      en: 'Your change was not saved. Reload the page and make it again.',
+      zh: '您的修改未保存。请刷新页面后重新修改。',
+    },
+  },
   PANEL_CONFLICT: {
     message: '{what} was changed by another user',
     action: 'Reload it and make your change again.',

@@ -92,10 +92,6 @@ export const requestHints = defineHints('request', {
   name64: { en: 'Enter a name of at most 64 characters.', zh: '请填写名称，最多 64 个字符。' },
   seeApiReference: { en: 'Correct it as described in the API reference.', zh: '请参照 API 文档更正。' },
   revision: { en: 'Enter the revision that you last read.', zh: '请填写最近一次读取到的修订号。' },
-  optionalRevision: {
-    en: 'Enter the revision that you last read, or leave it empty.',
-    zh: '请填写最近一次读取到的修订号，或留空。',
-  },
   versionNumber: { en: 'Enter a version number.', zh: '请填写版本号。' },
   use: { en: 'Use {choices}.', zh: '请从以下选项中选择：{choices}。' },
   keyOrText: {

@@ -77,7 +77,7 @@ export interface ChatStatus {
   readonly isListening: boolean;
   /** Requests and connections that the listener has refused since the business process started. */
   readonly refused: number;
-  /** Tokens since the business process started. Release 1.3 lacks it. */
+  /** Tokens since the business process started. */
   readonly signIns?: Partial<Record<SignInOutcome, number>>;
 }
 

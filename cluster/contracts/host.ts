@@ -43,7 +43,7 @@ export interface HostStatus {
   /** The services that were found frozen since the host service started. */
   readonly frozen: readonly { readonly service: string; readonly restartedWallMs: number }[];
   readonly capacity: MeasuredCapacity | null;
-  /** The services that carry calls have not been restarted since a machine was removed. Release 1.3 does not report it. */
+  /** The services that carry calls have not been restarted since a machine was removed. */
   readonly isRestartDue?: boolean;
 }
 

@@ -150,6 +150,8 @@ export interface VaultKey {
   /** The end of the retention period. The vault refuses to destroy the key earlier. */
   readonly destroyableWallMs: number;
   readonly destroyedWallMs: number | null;
+  /** The vault has moved to another token. This key decrypts until its recordings have been re-encrypted. */
+  readonly isInFormerToken?: boolean;
 }
 
 export type VaultAlarmCode =
@@ -185,6 +187,8 @@ export interface VaultStatus {
   readonly hasWeakPin?: boolean;
   /** A panel has offered an export, which the custodians can restore. */
   readonly hasOfferedExport?: boolean;
+  /** Present if the unlocked vault keeps replaced tokens. The custodians can delete `unused` ones. */
+  readonly replacedTokens?: 'needed' | 'unused';
   readonly approvers: readonly ApproverState[];
   /** The newest head of each audit log that the vault has seen, with the vault's signature. */
   readonly auditHeads: readonly { readonly head: TreeHead; readonly signature: Signature }[];
@@ -326,6 +330,12 @@ export const KEY_VAULT_CONTRACT = {
     fingerprint: text(64),
     recordings: object({ count: integer(0), sha256: text(64) }),
   }).returns<DestructionCertificate>(),
+  /**
+   * States that every copy of every recording is encrypted to one of these keys. For half an hour, the custodians may then
+   * delete the replaced tokens.
+   * @throws VAULT_REFUSED unless the present token has all of the keys.
+   */
+  confirmReplacedUnused: method({ fingerprints: array(text(64)) }).returns<{ readonly done: true }>(),
 
   /**
    * Returns the same export until the vault changes.

@@ -25,6 +25,7 @@ export interface InvitationStatus {
   readonly expiresWallMs: number;
   /** Empty until a machine is waiting. */
   readonly words: string;
+  readonly takesKeys?: boolean;
 }
 
 export interface MembershipStatus {
@@ -80,6 +81,8 @@ export const MEMBERSHIP_CONTRACT = {
     /** For the first host of a location. */
     subnet: optional(text(18)),
     gateway: address,
+    /** A vault host takes over the keys of its location's vault, and so its ID. */
+    takesKeys: optional(boolean),
   }).returns<{ readonly invitationId: string; readonly token: string; readonly expiresWallMs: number }>(),
   removeInvitation: method({ invitationId }).returns<null>(),
   /** Checks that the machine can be admitted now, and changes nothing. */

@@ -78,7 +78,7 @@ export interface SpeechStatus {
   readonly engine: 'local' | 'funasr';
   /** The name of the model, or the URL of the FunASR server. */
   readonly model: string;
-  /** What tells speech from other sound. Release 1.3 does not report it. */
+  /** What tells speech from other sound. */
   readonly detector?: 'silero' | 'level';
   readonly startedWallMs: number;
   readonly streams: Readonly<Record<SpeechPriority, number>>;

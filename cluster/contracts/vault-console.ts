@@ -41,6 +41,8 @@ export interface ConsoleStatus extends VaultStatus {
   readonly journal: JournalHead;
   /** A ceremony would create a software token, and so set its PIN. */
   readonly needsNewPin: boolean;
+  /** The vault's folder has a software token from which `moveKeys` could start. */
+  readonly canMoveKeys: boolean;
   /** A token is this vault's if it holds all of these keys. */
   readonly primaryKeyLabels: readonly string[];
 }
@@ -66,6 +68,14 @@ export const VAULT_CONSOLE_CONTRACT = {
    * @param isReplacingLostToken Gives up the keys of a token that the vault can no longer find.
    */
   init: method({ custodians, pin, isReplacingLostToken: boolean }).returns<CeremonyRecord>(),
+  /**
+   * Generates new keys in the connected hardware token, and keeps the software token for the earlier recordings. Safe to repeat
+   * after a failure.
+   * @param formerPin That of the software token.
+   */
+  moveKeys: method({ custodians, pin, formerPin: pin }).returns<CeremonyRecord>(),
+  /** @throws VAULT_REFUSED unless a panel has just confirmed that no recording needs them. */
+  deleteReplacedTokens: method({ custodians }).returns<{ readonly done: true }>(),
   /** Returns the record again, with the present time, if the response to `init` was lost. */
   ceremonyRecord: method({ custodians }).returns<CeremonyRecord>(),
   /** The vault stays locked across restarts, until `unseal`. */

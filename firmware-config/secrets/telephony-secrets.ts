@@ -158,7 +158,7 @@ export function makeLiveStatePassword(telephony: Shared): string {
   return makeLocalKey(telephony, 'live state password').toString('hex');
 }
 
-/** Derives the key for the link between the node services. A node of release 1.3 uses its Redis password there. */
+/** Derives the key for the link between the node services. */
 export function makeNodeLinkKey(telephony: Shared): string {
   return makeSharedKey(telephony, 'live state password').toString('hex');
 }

@@ -115,7 +115,9 @@ export class Keyring {
     };
   }
 
+  /** Only a kit with the cluster CA counts: new nodes verify the old recordings with it. The panel cannot read the CA. */
   async markKitSaved(fileNames: readonly string[]): Promise<void> {
+    if (!fileNames.includes('ca/ca-key.pem')) return;
     const { seals } = this.#options;
     const saved = { kit_wall_ms: Math.floor(seals.options.clock.wallMs()) };
     for (const keyId of keyIdsOf(fileNames))

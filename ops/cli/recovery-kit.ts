@@ -103,7 +103,7 @@ async function save(file: string, options: SaveOptions): Promise<void> {
     `Saved ${file} with ${fileNames.join(', ')}.`,
     ...('ca/ca-key.pem' in files
       ? []
-      : ["It lacks the CA's key. Add it with --ca, or keep the CA with the kit."]),
+      : ["It lacks the CA's key, so it does not count as saved. Add the key with --ca."]),
     'Move it off this node, and keep it apart from the backups and from its passphrase.',
   ]);
 }

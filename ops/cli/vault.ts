@@ -199,7 +199,7 @@ function addRecoveryCommands(group: Command): void {
       [
         `The vault is as it was after its change of ${new Date(changedWallMs).toISOString()}.`,
         'Check the list of approvers, then unlock the vault with the PIN of that time.',
-        `The replaced files are in ${replacedFolder}. Once recordings play, choose Key vault > Token > Delete replaced tokens.`,
+        `The replaced files are in ${replacedFolder}. When the Keys page allows it, choose Key vault > Token > Delete replaced tokens.`,
       ].join('\n'),
   )
     .addOption(custodianOption())

@@ -22,8 +22,15 @@ export function needsNewKeys(
   return status?.primaryKeyLabels.some((label) => !tokenLabels.includes(label)) === true;
 }
 
-export function confirmNewKeys(dialog: Dialog, { peerFingerprint }: ConsoleStatus): Promise<void> {
-  return dialog.confirmByName(
+export async function confirmNewKeys(
+  dialog: Dialog,
+  { state, peerFingerprint }: ConsoleStatus,
+): Promise<void> {
+  if (state === 'unsealed' && peerFingerprint === null)
+    throw refusal(
+      'The present token works, and only it can decrypt the recordings. Add and pin the DR vault first.',
+    );
+  await dialog.confirmByName(
     'The vault will give up its present keys, and generate new ones.',
     peerFingerprint === null
       ? 'It has pinned no other vault. Without one, NO EARLIER RECORDING CAN BE PLAYED AGAIN.'
@@ -46,16 +53,14 @@ export async function restoreKeys(dialog: Dialog, { vault }: LocalVault): Promis
   );
 }
 
-/** A destroyed key is gone only once these copies are. */
-export async function deleteReplacedTokens(dialog: Dialog, { vault, inFolder }: LocalVault): Promise<void> {
-  const names = (await inFolder('ls')).split('\n').filter((name) => /^replaced-\d+$/.test(name));
-  if (names.length === 0) throw refusal('No replaced token is on this machine.');
-  if ((await vault('status')).state !== 'unsealed')
-    throw refusal('Unlock the vault first, to show that its token works.');
-  await dialog.confirmByName(
-    `This deletes ${names.join(', ')} for good.`,
-    'First check that old recordings play.',
-  );
-  await inFolder('rm -r -- "$@"', ...names);
+/** A destroyed key is gone only once these copies are. The vault refuses while a recording may need one. */
+export async function deleteReplacedTokens(dialog: Dialog, { vault }: LocalVault): Promise<void> {
+  const { state, replacedTokens } = await vault('status');
+  if (state !== 'unsealed') throw refusal('Unlock the vault first, to show that its token works.');
+  if (replacedTokens === undefined) throw refusal('No replaced token is on this machine.');
+  if (replacedTokens === 'needed')
+    throw refusal('Recordings may still need a replaced token. The Keys page says when it can be deleted.');
+  await dialog.confirmByName('This deletes the replaced tokens for good.');
+  await vault('deleteReplacedTokens', { custodians: await dialog.askCustodians() });
   dialog.terminal.print('Deleted.');
 }

@@ -31,6 +31,8 @@ const TRIAL_UNIT = '/run/systemd/system/wardline-token-trial.service';
 const SET_TOKEN_ASIDE = '[ ! -e tokens ] || { mkdir -m 700 "$1" && mv tokens "$1/"; }';
 const AFTER_NEW_KEYS =
   'If the site has another vault, choose "Pin the other vault" there with the new fingerprint.';
+const AFTER_MOVE =
+  'The panel now re-encrypts the recordings. Its Keys page says when to choose "Delete replaced tokens".';
 const PIN_NOT_STORED = 'The PIN is not stored. Choose "Store the PIN" if the vault is to unlock itself.';
 
 export async function openVault({ clock }: Dialog): Promise<LocalVault> {
@@ -164,8 +166,20 @@ export async function connectToken(dialog: Dialog): Promise<void> {
   terminal.print('The token has passed the test.');
   const dropIn = renderTokenDropIn(settings);
   const status = await vault('status').catch(() => undefined);
-  if (needsNewKeys(labels, status)) {
-    terminal.print("It does not hold this vault's keys.");
+  const isNewToken = needsNewKeys(labels, status);
+  if (isNewToken) terminal.print("It does not hold this vault's keys.");
+  const formerPin =
+    isNewToken && status.canMoveKeys
+      ? await terminal.ask("The software token's PIN (empty if it is lost): ", { isSecret: true })
+      : '';
+  if (formerPin !== '') {
+    await dialog.confirm('The vault gets new keys in this token. Earlier recordings still play.');
+    const custodians = await dialog.askCustodians();
+    await switchToken(dialog, local, dropIn, async () => {
+      const record = await vault('moveKeys', { custodians, pin, formerPin });
+      terminal.print(formatCeremony(record), AFTER_NEW_KEYS, AFTER_MOVE);
+    });
+  } else if (isNewToken) {
     await confirmNewKeys(dialog, status);
     const custodians = await dialog.askCustodians();
     await switchToken(dialog, local, dropIn, async () => {

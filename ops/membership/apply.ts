@@ -38,6 +38,7 @@ import { readSettings } from './settings-files.js';
 import { repairSnapshot } from './repair-snapshot.js';
 import { repeatDuplicateCheck, takeOwnAddress } from './own-address.js';
 import { decideRestarts, findHeld, saveHeld } from './held-restarts.js';
+import { eraseMovedVault } from './moved-vault.js';
 import { carriesCalls, listReloadable, orderRestarts, planRestarts } from './plan-restarts.js';
 import { reloadKeys } from './reload-keys.js';
 import {
@@ -275,7 +276,9 @@ export async function applySite(node: NodeConfig, clock: Clock): Promise<void> {
   const settings = await readSettings(node);
   try {
     // A newer release may add defaults.
-    await applyState({ ...state, site: parseSite(state.site) }, node, run, clock);
+    const site = parseSite(state.site);
+    await applyState({ ...state, site }, node, run, clock);
+    await eraseMovedVault(site, node, clock);
     await outcomeFile(node).write({ revision });
   } catch (error) {
     await outcomeFile(node).write({ revision, problem: describeErrorChain(error) });

@@ -217,10 +217,29 @@ export const membershipErrors = defineErrors({
     page: { zh: '等待期间一直有通话。请在空闲时段重试，或允许中断通话。' },
   },
   JOIN_VAULT_HAS_KEYS: {
-    message: 'the vault on {hostId} may already hold keys, which a vault host would not get',
-    action: 'Add a vault host before the key ceremony of its location, while that vault is running.',
+    message: 'the vault of this location has got keys since the join token was created',
+    action: 'Create a new join token, so that the vault host takes over those keys.',
     retryable: false,
-    page: { zh: '该站点的密钥库可能已有密钥。密钥库主机须在密钥仪式之前添加。' },
+    page: {
+      zh: '创建加入令牌之后，该站点的密钥库已生成密钥。请重新创建加入令牌，以便密钥库主机接管这些密钥。',
+    },
+  },
+  JOIN_VAULT_NOT_READY: {
+    message: 'the vault on {hostId} is locked, does not respond, or keeps a replaced token',
+    action:
+      'Follow the Keys page until the vault is unlocked and has no replaced token. Nothing was changed.',
+    retryable: true,
+    page: { zh: '该站点的密钥库已锁定、无响应，或仍保留着被替换的令牌。请按“密钥”页的提示处理后重试。' },
+  },
+  JOIN_VAULT_NOT_BACKED_UP: {
+    message:
+      'the backup target lacks the present keys of the vault on {hostId}, from which a vault host gets them',
+    action:
+      'Set a backup target, have the custodians choose Key vault > Show the recovery code, and wait until the Backups page shows the keys. Nothing was changed.',
+    retryable: true,
+    page: {
+      zh: '密钥库主机须从备份目标取得密钥，但其中没有当前的密钥。请设置备份目标，由保管人在控制台选择“Key vault → Show the recovery code”，待“备份”页显示密钥已备份后重试。',
+    },
   },
   JOIN_WHILE_PROMOTED: {
     message: 'a second DR node cannot be added while the DR site serves the hospital',

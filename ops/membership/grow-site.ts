@@ -4,6 +4,7 @@ import { layoutOf } from '#cluster/base/site-layout.js';
 import type { InvitationRequest } from '#cluster/contracts/membership.js';
 import { configHints } from '#cluster/schema/hints.js';
 import { getHost, hostsOf, type Site } from '#firmware-config/derive/site-nodes.js';
+import { vaultsOf } from '#firmware-config/derive/vaults.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
 import { createPrivatePem, fingerprintOfPem, type FullState, type HostKeys } from './state-files.js';
 
@@ -44,7 +45,11 @@ export async function planSite(site: Site, request: InvitationRequest): Promise<
     // A vault that has moved to a node moves on to the new host. A second vault host is refused.
     const moved = site.vaults?.find((vault) => vault.location === location && vault.address === undefined);
     const others = site.vaults?.filter((vault) => vault !== moved) ?? [];
-    return parse({ ...site, vaults: [...others, { ...moved, id, location, address }] });
+    // Key packets and exports name the vault, so its ID goes with its keys.
+    const kept = request.takesKeys === true && {
+      vaultId: vaultsOf(site).find((vault) => vault.location === location)?.id,
+    };
+    return parse({ ...site, vaults: [...others, { ...moved, ...kept, id, location, address }] });
   }
   const nodes = [
     ...site.nodes.map((node) =>

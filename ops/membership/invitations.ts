@@ -32,7 +32,7 @@ import { formatToken, pinOf, verificationWords, type SponsorIdentity } from './t
 
 type Applicant = ParamsOf<JoinContract['join']>;
 
-interface Invitation extends InvitationStatus {
+interface Invitation extends Omit<InvitationStatus, 'takesKeys'> {
   readonly request: InvitationRequest;
   readonly secretHash: string;
   /** The keys of the machine that has used the token. */
@@ -68,13 +68,14 @@ export class Invitations {
 
   /** Includes those that expired recently. */
   async list(): Promise<readonly InvitationStatus[]> {
-    return (await this.#read()).map(({ invitationId, kind, host, state, expiresWallMs, words }) => ({
+    return (await this.#read()).map(({ invitationId, kind, host, state, expiresWallMs, words, request }) => ({
       invitationId,
       kind,
       host,
       state,
       expiresWallMs,
       words,
+      ...(request.takesKeys === true && { takesKeys: true }),
     }));
   }
 

@@ -26,6 +26,7 @@ import { JOIN_CONTRACT, PEER_CONTRACT, type HostPeerContract, type Versions } fr
 import { membershipErrors } from './errors.js';
 import { findHeld } from './held-restarts.js';
 import { Invitations } from './invitations.js';
+import { isErasureDue } from './moved-vault.js';
 import { checkRemoval, removeHost } from './removals.js';
 import {
   describeRotation,
@@ -197,7 +198,7 @@ export class MembershipService {
     const { problem } = await this.#ensureApplied();
     if (clock.monotonicMs() - this.#retriedMs < RETRY_MS) return;
     const isDue = await isRenewalDue(site, node, clock.wallMs());
-    if (problem === undefined && !isDue) return;
+    if (problem === undefined && !isDue && !(await isErasureDue(site, node))) return;
     this.#retriedMs = clock.monotonicMs();
     if (isDue && secrets === undefined) await this.#fetchFromAll(0);
     await startApply();

@@ -34,7 +34,7 @@ export type PackedModel = Manifest['models'][number] & { readonly folder: string
 export interface Pack extends Manifest {
   /** The SHA-256 of the manifest, which has that of each file. */
   readonly id: string;
-  /** Not verified yet; see `isPackSigned`. Release 1.3 neither reads nor keeps it. */
+  /** Not verified yet; see `isPackSigned`. */
   readonly signature?: string;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Compares the cost of this checkout with that of release 1.3.0, under the recorded calls of the comparison with Asterisk.
+ * Compares the cost of this checkout with that of release 1.4.0, under the recorded calls of the comparison with Asterisk.
  * The two take turns, each time on a new lab site. Each release starts its site with its own code, and one meter measures both.
  */
 import type * as BoxPlan from '#ops/tooling/lab/box-plan.js';
@@ -74,12 +74,12 @@ async function measureCost({ quick, signal }: BenchContext, folder: string): Pro
 }
 
 export async function run(context: BenchContext): Promise<void> {
-  const pastFolder = await checkOutPastRelease('1.3', clock);
+  const pastFolder = await checkOutPastRelease('1.4', clock);
   await runValidTrials(context, async () => {
     const past = await measureCost(context, pastFolder);
     for (const [metric, usage] of Object.entries(await measureCost(context, projectRoot))) {
       const before = past[metric] ?? {};
-      context.log(`${metric}: 1.3.0 ${describeUsage(before)}, now ${describeUsage(usage)}`);
+      context.log(`${metric}: 1.4.0 ${describeUsage(before)}, now ${describeUsage(usage)}`);
       context.add(metric, totalOf(usage) / totalOf(before));
     }
   });

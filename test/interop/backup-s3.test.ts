@@ -5,6 +5,9 @@ import { RealClock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { readExports } from '#ops/backup/target/key-objects.js';
 import { callFolderOf } from '#ops/backup/target/recording-objects.js';
+import { AGAIN } from '#cluster/jobs/job.js';
+import { continueScrub } from '#ops/backup/target/target-scrub.js';
+import { findProgress } from '#ops/backup/target/target-status.js';
 import { S3Target } from '#ops/backup/target/s3-target.js';
 import { listTargetBackups } from '#ops/backup/target/store-objects.js';
 import { targetCheckPlan } from '#ops/backup/target/target-plans.js';
@@ -98,6 +101,30 @@ spec('a backup target in S3', { deadlineMs: 120_000 }, (it, before) => {
       [backupId],
     );
     assert.equal((await target.list(callFolderOf(erased.stored.ids.callId))).objects, []);
+  });
+
+  it('is read back every three months, and gets a missing and an altered object again', async (t) => {
+    const { site, pathOf, target } = await open(t, 'scrubbed');
+    const unlocked =
+      '<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled></ObjectLockConfiguration>';
+    assert.ok((await server.request('PUT', 'scrubbed?object-lock', Buffer.from(unlocked))).ok);
+    const recordings = [await site.record(), await site.record(), await site.record()];
+    const scrubAfter = async (days: number) => {
+      site.clock.offsetMs += days * DAY_MS;
+      await site.backUp();
+      await site.syncAll();
+      while ((await continueScrub(site.services)) === AGAIN);
+      return (await findProgress(site.services.tables, 'scrub'))?.counts;
+    };
+    assert.is(await scrubAfter(89), undefined);
+    for (const [index, { stored }] of recordings.slice(0, 2).entries()) {
+      const { objects } = await target.list(callFolderOf(stored.ids.callId));
+      const audio = objects.find(({ name }) => name.endsWith('.rec'))!;
+      assert.is(await target.remove(audio), undefined);
+      if (index === 1) assert.ok((await server.request('PUT', pathOf(audio), randomBytes(audio.bytes))).ok);
+    }
+    assert.equal(await scrubAfter(2), { intact: 1, repaired: 2, lost: 0 });
+    assert.equal(await scrubAfter(91), { intact: 3, repaired: 0, lost: 0 });
   });
 
   it('refuses a wrong key and a bucket without a lock, and catches up after an outage', async (t) => {

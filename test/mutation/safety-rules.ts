@@ -233,6 +233,8 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
   },
   'last-copy': {
     sources: [
+      'appliance/key-vault/keys/replaced-tokens.ts',
+      'web-admin/features/recording/keys/model/copies-follow.ts',
       'cluster/dr/member-files.ts',
       'cluster/store/snapshots/decide-repair.ts',
       'cluster/store/snapshots/wal.ts',

@@ -18,6 +18,7 @@ import type { BackupHost } from '#ops/backup/backup-host.js';
 import type { PackFolder } from '#ops/speech/pack-folder.js';
 import { securityOf } from './access.js';
 import { findShapeProblem } from './body-shape.js';
+import { findEditedRevision } from './edited-revision.js';
 import { ErrorResponse, type Access, type Endpoint, type Priority } from './endpoint.js';
 import { priorityOf, type Overload } from './overload.js';
 import { saveUnlessChanged } from './save-unless-changed.js';
@@ -134,7 +135,8 @@ const revisionHeaders = Type.Object({
   ...changeHeaders.properties,
   'x-wardline-revision': Type.Optional(
     Type.String({
-      description: 'The `revision` that was read. If the settings have changed since, nothing is saved.',
+      description:
+        'The `revision` that was read, or `*` for any. If the settings have changed since, nothing is saved. Without it the status is 428.',
     }),
   ),
 });
@@ -249,8 +251,8 @@ export class RouteRegistry {
     { handle, revision }: Route<Parts, State>,
     given: Parameters<typeof handle>[0],
   ): unknown {
-    const edited = given.request.headers['x-wardline-revision'];
-    if (revision === undefined || typeof edited !== 'string') return handle(given);
+    const edited = revision && findEditedRevision(given.request);
+    if (revision === undefined || edited === undefined) return handle(given);
     const params = Object.values(given.params ?? {}).map((value) => encodeURIComponent(String(value)));
     return saveUnlessChanged(this.#parts, {
       form: [url, ...params].join('/'),

@@ -51,11 +51,6 @@ export function checkVersion(kind: string, edited: number, saved: number): void 
   if (edited !== saved) throw requestErrors.PANEL_CONFLICT({ what: `the ${kind} config` });
 }
 
-/** The `toStored` of the kinds whose version release 1.3 reads from the document. */
-export function withOwnVersion({ settings, version }: Versioned<object>): object {
-  return { ...settings, version: version + 1 };
-}
-
 /** A copy of the settings in memory, for a feature of the business process, which runs its `job`. */
 export class SettingsCopy<Active> {
   readonly #versions: SettingsVersions;

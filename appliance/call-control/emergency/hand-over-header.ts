@@ -11,8 +11,7 @@ export interface OfferedCall {
   readonly kind: 'call';
   /** The node that keeps the caller's leg. */
   readonly nodeId: string;
-  /** Release 1.3 omits it. */
-  readonly origin?: CallOrigin;
+  readonly origin: CallOrigin;
   /** The trunk on which the call arrived, and on which a callback is made; empty for a call from a seat. */
   readonly trunkId: string;
   readonly number: string;

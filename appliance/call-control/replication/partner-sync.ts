@@ -189,7 +189,7 @@ export class Partner {
     return answer?.kind === 'givenLeg' ? answer : {};
   }
 
-  /** @returns undefined if the partner does not respond, as release 1.3 does not. */
+  /** @returns undefined if the partner does not respond. */
   async reverse(request: ReversedReferral): Promise<{ readonly status?: number | undefined } | undefined> {
     const answer = await this.#request((id) => ({ kind: 'reverseReferral', id, ...request }));
     return answer?.kind === 'referralResult' ? answer : undefined;

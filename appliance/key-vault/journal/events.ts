@@ -30,19 +30,34 @@ export interface AccessOpened {
   readonly cosignedBy: readonly string[];
 }
 
+export interface KeyAdded {
+  readonly type: 'keyAdded';
+  readonly label: string;
+  readonly fingerprint: string;
+  /** The key's part of its certificate, in base64. */
+  readonly packets: string;
+}
+
+/** An ephemeral ECDH point, and the AES-GCM ciphertext and tag, in base64. */
+export type EncryptedPin = Readonly<Record<'point' | 'text' | 'tag', string>>;
+
 export type VaultEvent =
   | { readonly type: 'ceremonyStarted' | 'initialised' | 'tokenAbandoned'; readonly custodians: Custodians }
   | { readonly type: 'recoveryCodeShown' | 'restored'; readonly custodians: Custodians }
-  | { readonly type: 'pinChanged' | 'clockConfirmed'; readonly custodians: Custodians }
+  | {
+      readonly type: 'pinChanged' | 'clockConfirmed' | 'replacedTokensDeleted';
+      readonly custodians: Custodians;
+    }
   | { readonly type: 'sealed' | 'unsealed' | 'pinRejected' | 'journalRecovered' }
   /** Only in older journals. */
   | { readonly type: 'twoSignaturesRequired' }
+  | KeyAdded
+  /** The whole move to a hardware token is one event, so that a power cut cannot leave a part of it. */
   | {
-      readonly type: 'keyAdded';
-      readonly label: string;
-      readonly fingerprint: string;
-      /** The key's part of its certificate, in base64. */
-      readonly packets: string;
+      readonly type: 'tokenReplaced';
+      readonly custodians: Custodians;
+      readonly keys: readonly KeyAdded[];
+      readonly formerPin: EncryptedPin;
     }
   | { readonly type: 'rotationRequested' | 'keysExported'; readonly peer: string }
   | {

@@ -140,7 +140,11 @@ export class KeyExports {
     const { code, custodians, isGivingUpKeys } = request;
     const { events, files } = this.#openLatest(code);
     const fingerprintsOf = (type: 'keyAdded' | 'keyDestroyed'): readonly string[] =>
-      events.flatMap(({ event }) => ('fingerprint' in event && event.type === type ? event.fingerprint : []));
+      events
+        .flatMap(({ event }): readonly VaultEvent[] =>
+          event.type === 'tokenReplaced' ? event.keys : [event],
+        )
+        .flatMap((event) => ('fingerprint' in event && event.type === type ? event.fingerprint : []));
     const [added, destroyed] = [fingerprintsOf('keyAdded'), fingerprintsOf('keyDestroyed')];
     if (
       keyring.keys.some(
@@ -158,7 +162,7 @@ export class KeyExports {
     mkdirSync(aside, { recursive: true, mode: 0o700 });
     for (const name of ['journal.jsonl', 'recovery-code', ...(files.length > 0 ? ['tokens'] : [])])
       if (existsSync(this.#pathOf(name))) renameSync(this.#pathOf(name), `${aside}/${name}`);
-    if (isOwnSoftHsm) prepareSoftHsm(folder);
+    if (isOwnSoftHsm || files.length > 0) prepareSoftHsm(folder);
     for (const [name, base64] of files) {
       mkdirSync(dirname(this.#pathOf(`tokens/${name}`)), { recursive: true, mode: 0o700 });
       writePrivateFile(this.#pathOf(`tokens/${name}`), Buffer.from(base64, 'base64'));
@@ -185,7 +189,8 @@ export class KeyExports {
   }
 
   #readToken(): Content['files'] {
-    if (!this.#options.isOwnSoftHsm) return [];
+    const { isOwnSoftHsm, keyring } = this.#options;
+    if (!isOwnSoftHsm && keyring.formerKeys.length === 0) return [];
     const tokens = this.#pathOf('tokens');
     return readdirSync(tokens)
       .flatMap((token) => readdirSync(`${tokens}/${token}`).map((name) => `${token}/${name}`))

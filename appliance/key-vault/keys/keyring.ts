@@ -17,7 +17,7 @@ import { findSessionKey } from '#cluster/openpgp/key-packet.js';
 import { findInnerKeyPacket, isWrappedKeyPacket } from '#cluster/sm/recording-envelope.js';
 import { sm2PublicKeyOf } from '#cluster/sm/sm2.js';
 import { refusal, vaultErrors } from '../errors.js';
-import type { VaultEvent } from '../journal/events.js';
+import type { KeyAdded, VaultEvent } from '../journal/events.js';
 import type { Journal } from '../journal/journal.js';
 import type { KeyUsage, Token } from '../token/token.js';
 import {
@@ -38,6 +38,8 @@ const BACKDATE_MS = 5 * 60_000;
 export interface StoredKey extends KeyName {
   readonly fingerprint: string;
   readonly packets: Buffer;
+  /** It is in the former token, and only decrypts. */
+  isFormer?: true;
   destroyed?: { readonly wallMs: number; readonly certificate: DestructionCertificate };
 }
 
@@ -45,7 +47,8 @@ export interface KeyringOptions {
   readonly siteId: string;
   readonly vaultId: string;
   readonly token: Token;
-  readonly journal: Journal;
+  readonly formerToken?: Token;
+  readonly journal: Pick<Journal, 'subscribe' | 'append' | 'ensureWritable'>;
   readonly clock: Clock;
 }
 
@@ -55,7 +58,7 @@ function usageOf(name: KeyName): KeyUsage {
 
 export class Keyring {
   readonly #options: KeyringOptions;
-  /** Oldest first. */
+  /** The former keys and then the others, each oldest first. */
   #keys: StoredKey[] = [];
   #missing = new Set<StoredKey>();
 
@@ -75,8 +78,20 @@ export class Keyring {
     return [...this.#missing].filter((key) => key.destroyed === undefined);
   }
 
+  /** The keys that the present token holds. */
+  get usableKeys(): readonly StoredKey[] {
+    return this.#keys.filter(
+      (key) => key.destroyed === undefined && !key.isFormer && !this.#missing.has(key),
+    );
+  }
+
+  /** The keys of the former token that have not been destroyed. */
+  get formerKeys(): readonly StoredKey[] {
+    return this.#keys.filter((key) => key.isFormer && key.destroyed === undefined);
+  }
+
   certificate(name: CertificateName): string {
-    const keys = this.#usableKeys().filter((key) => key.certificate === name);
+    const keys = this.usableKeys.filter((key) => key.certificate === name);
     const subkeys = keys.filter((key) => key.role !== 'primary');
     return armourCertificate([this.getKey(name, 'primary'), ...subkeys].map((key) => key.packets));
   }
@@ -102,27 +117,60 @@ export class Keyring {
    * during generation, or from a lost journal. A destroyed key that a restored backup has brought back is destroyed again.
    */
   reconcile(): void {
-    const { token } = this.#options;
+    const { token, formerToken } = this.#options;
     const labels = new Set(token.listKeys());
+    const formerLabels = new Set(formerToken?.isLoggedIn === true ? formerToken.listKeys() : []);
     this.#missing = new Set();
     for (const key of this.#keys) {
-      const isInToken = labels.delete(formatLabel(key));
+      const isInToken = (key.isFormer ? formerLabels : labels).delete(formatLabel(key));
       if (!isInToken) this.#missing.add(key);
-      else if (key.destroyed !== undefined) token.destroy(formatLabel(key));
+      else if (key.destroyed !== undefined) this.#tokenOf(key).destroy(formatLabel(key));
     }
     const unknown = [...labels].flatMap((label) => findKeyName(label) ?? []);
     for (const name of unknown.filter(({ role }) => role === 'primary')) this.#add(name);
     for (const name of unknown.filter(({ role }) => role !== 'primary')) this.#add(name);
   }
 
-  /** Generates the keys that do not exist yet, including those of a new quarter. */
-  generateDue(): void {
+  /**
+   * Generates the keys that do not exist yet, including those of a new quarter.
+   * @param replaced Each of their classes and quarters gets a key too, so that a recording keeps its date of destruction.
+   */
+  generateDue(replaced: readonly KeyName[] = []): void {
     for (const certificate of CERTIFICATE_NAMES)
       if (this.#findKey(certificate, 'primary') === undefined) this.#generate(certificate, 'primary');
     if (this.#findKey('export', 'signing') === undefined) this.#generate('export', 'signing');
     const period = duePeriod(this.#options.clock.wallMs());
-    for (const certificate of RETENTION_CLASSES)
-      if (this.#findKey(certificate, period) === undefined) this.#generate(certificate, period);
+    const others = replaced
+      .filter(({ role }) => role !== period)
+      .toSorted((a, b) => a.role.localeCompare(b.role));
+    // Recorders use the newest key, so those that are due come last.
+    for (const { certificate, role } of [
+      ...others,
+      ...RETENTION_CLASSES.map((certificate) => ({ certificate, role: period })),
+    ])
+      if (this.#findKey(certificate, role) === undefined) this.#generate(certificate, role);
+  }
+
+  /**
+   * Gives an empty token the successors of these keys, and changes nothing in the journal. Keys that an interrupted attempt has
+   * left in the token are kept.
+   */
+  prepareSuccessors(): { readonly keyring: Keyring; readonly keys: readonly KeyAdded[] } {
+    const keys: KeyAdded[] = [];
+    const keyring: Keyring = new Keyring({
+      ...this.#options,
+      journal: {
+        subscribe: () => undefined,
+        ensureWritable: () => undefined,
+        append: (event) => {
+          if (event.type === 'keyAdded') keys.push(event);
+          keyring.#apply(event, 0);
+        },
+      },
+    });
+    keyring.reconcile();
+    keyring.generateDue(this.#keys.filter((key) => isEncryptionKey(key) && key.destroyed === undefined));
+    return { keyring, keys };
   }
 
   /** Generates an encryption subkey for each class. */
@@ -133,9 +181,9 @@ export class Keyring {
 
   /** Returns undefined for an invalid packet, and for one whose key is unknown or destroyed. */
   findSessionKey({ fingerprint, packet }: KeyPacket): Buffer | undefined {
-    const { token } = this.#options;
-    const label = this.#findEncryptionLabel(fingerprint);
-    if (label === undefined) return undefined;
+    const key = this.#findEncryptionKey(fingerprint);
+    if (key === undefined) return undefined;
+    const [token, label] = [this.#tokenOf(key), formatLabel(key)];
     const stored = Buffer.from(packet, 'base64');
     const inner = isWrappedKeyPacket(stored) ? findInnerKeyPacket(openSm2Key(token, label), stored) : stored;
     return inner && findSessionKey(inner, fingerprint, (point) => token.derive(label, point));
@@ -143,9 +191,9 @@ export class Keyring {
 
   /** Derives the key twice before it is published, because recordings encrypted to a wrong key would be lost. */
   sm2PublicKey(fingerprint: string): string {
-    const { token } = this.#options;
-    const label = this.#findEncryptionLabel(fingerprint);
-    if (label === undefined) throw refusal('the vault has no such encryption key');
+    const key = this.#findEncryptionKey(fingerprint);
+    if (key === undefined) throw refusal('the vault has no such encryption key');
+    const [token, label] = [this.#tokenOf(key), formatLabel(key)];
     const [first, second] = [openSm2Key(token, label), openSm2Key(token, label)];
     if (first !== second)
       throw vaultErrors.VAULT_TOKEN_FAILED({ problem: `ECDH with the key "${label}" is not repeatable` });
@@ -158,30 +206,30 @@ export class Keyring {
   }
 
   destroy(key: StoredKey, statement: string): DestructionCertificate {
-    const { token, journal, clock } = this.#options;
+    const { journal, clock } = this.#options;
     const signature = signDetached(
       this.#open(this.getKey('destruction', 'primary')),
       statement,
       clock.wallMs(),
     );
-    token.destroy(formatLabel(key));
+    if (!key.isFormer || !this.#missing.has(key)) this.#tokenOf(key).destroy(formatLabel(key));
     const certificate = { statement, signature };
     journal.append({ type: 'keyDestroyed', fingerprint: key.fingerprint, certificate });
     return certificate;
   }
 
-  #findEncryptionLabel(fingerprint: string): string | undefined {
+  #findEncryptionKey(fingerprint: string): StoredKey | undefined {
     const key = this.#keys.find((candidate) => candidate.fingerprint === fingerprint);
-    const isUsable = key !== undefined && key.destroyed === undefined && isEncryptionKey(key);
-    return isUsable ? formatLabel(key) : undefined;
+    return key !== undefined && key.destroyed === undefined && isEncryptionKey(key) ? key : undefined;
   }
 
-  #usableKeys(): readonly StoredKey[] {
-    return this.#keys.filter((key) => key.destroyed === undefined && !this.#missing.has(key));
+  #tokenOf({ isFormer }: StoredKey): Token {
+    const { token, formerToken = token } = this.#options;
+    return isFormer ? formerToken : token;
   }
 
   #findKey(certificate: CertificateName, role: string): StoredKey | undefined {
-    return this.#usableKeys().find((key) => key.certificate === certificate && key.role === role);
+    return this.usableKeys.find((key) => key.certificate === certificate && key.role === role);
   }
 
   #open(name: KeyName): SigningKey {
@@ -242,7 +290,7 @@ export class Keyring {
     });
   }
 
-  #certify({ certificate, role }: KeyName, key: SigningKey): Buffer {
+  #certify({ certificate, role, createdWallMs }: KeyName, key: SigningKey): Buffer {
     const { siteId, vaultId } = this.#options;
     if (role === 'primary')
       return primaryPackets(
@@ -251,9 +299,9 @@ export class Keyring {
         certificate === 'destruction',
       );
     const primary = this.#open(this.getKey(certificate, 'primary'));
-    return role === 'signing'
-      ? signingSubkeyPackets(primary, key)
-      : encryptionSubkeyPackets(primary, key, periodExpiryWallMs(role));
+    if (role === 'signing') return signingSubkeyPackets(primary, key);
+    // A key for a past quarter expires at once. In OpenPGP a lifetime of 0 means for ever.
+    return encryptionSubkeyPackets(primary, key, Math.max(periodExpiryWallMs(role), createdWallMs + 1000));
   }
 
   #apply(event: VaultEvent, wallMs: number): void {
@@ -265,10 +313,17 @@ export class Keyring {
         fingerprint: event.fingerprint,
         packets: Buffer.from(event.packets, 'base64'),
       });
-      this.#keys.sort((one, other) => one.createdWallMs - other.createdWallMs);
+      this.#keys.sort(
+        (one, other) =>
+          Number(!one.isFormer) - Number(!other.isFormer) || one.createdWallMs - other.createdWallMs,
+      );
     } else if (event.type === 'keyDestroyed') {
       const key = this.#keys.find(({ fingerprint }) => fingerprint === event.fingerprint);
       if (key !== undefined) key.destroyed = { wallMs, certificate: event.certificate };
+    } else if (event.type === 'tokenReplaced') {
+      this.#keys = this.#keys.filter(isEncryptionKey);
+      for (const key of this.#keys) key.isFormer = true;
+      for (const added of event.keys) this.#apply(added, wallMs);
     } else if (event.type === 'tokenAbandoned') {
       this.#keys = this.#keys.filter((key) => key.destroyed !== undefined);
       this.#missing.clear();

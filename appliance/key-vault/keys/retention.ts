@@ -57,6 +57,7 @@ export class Retention {
       expiresWallMs: periodExpiryWallMs(key.role),
       destroyableWallMs: periodExpiryWallMs(key.role, this.#years[key.certificate]),
       destroyedWallMs: key.destroyed?.wallMs ?? null,
+      ...(key.isFormer && { isInFormerToken: true }),
     }));
   }
 

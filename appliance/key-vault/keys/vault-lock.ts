@@ -7,11 +7,14 @@ import { refusal, vaultErrors } from '../errors.js';
 import type { Journal } from '../journal/journal.js';
 import { prepareSoftHsm, writePrivateFile } from '../token/soft-hsm.js';
 import type { Token } from '../token/token.js';
+import type { FormerToken } from './former-token.js';
+import { formatLabel } from './key-plan.js';
 import type { Keyring } from './keyring.js';
 import { testRoundTrip } from './self-test.js';
 
 export interface VaultLockOptions {
   readonly token: Token;
+  readonly formerToken: FormerToken;
   readonly keyring: Keyring;
   readonly journal: Journal;
   /** Set if the token is the default SoftHSM2, which the ceremony creates in this folder. */
@@ -152,6 +155,7 @@ export class VaultLock {
   close(): void {
     this.#isLoggedIn = false;
     this.#options.token.disconnect();
+    this.#options.formerToken.token.disconnect();
   }
 
   /** Safe to repeat after a failure: keys that are already in the token are kept. */
@@ -185,6 +189,43 @@ export class VaultLock {
     } finally {
       this.#isInCeremony = false;
     }
+  }
+
+  /**
+   * Moves from the default software token to the hardware token that is connected now, and leaves the vault unlocked. Until
+   * its one journal entry is written, the software token stays the vault's, and the move can be repeated.
+   * @param onReady Called just before that entry.
+   * @throws VAULT_REFUSED, VAULT_WRONG_PIN, VAULT_TOKEN_FAILED, VAULT_JOURNAL_FAILED
+   */
+  async moveToHardware(
+    custodians: readonly string[],
+    pins: { readonly pin: string; readonly formerPin: string },
+    onReady: () => void,
+  ): Promise<void> {
+    const { formerToken, keyring, journal, softHsmFolder } = this.#options;
+    this.requireInitialised();
+    if (this.#isInCeremony) throw refusal('a key ceremony is in progress');
+    if (softHsmFolder !== undefined) throw refusal('no hardware token is connected');
+    if (this.#isLoggedIn) throw refusal("the connected token already has the vault's keys");
+    journal.append({ type: 'ceremonyStarted', custodians });
+    this.#isInCeremony = true;
+    try {
+      this.close();
+      formerToken.token.login(pins.formerPin);
+      const labels = new Set(formerToken.token.listKeys());
+      if (!keyring.keys.every((key) => key.destroyed !== undefined || labels.has(formatLabel(key))))
+        throw refusal("the software token does not hold all of the vault's keys");
+      this.#login(pins.pin);
+      const { keyring: successors, keys } = keyring.prepareSuccessors();
+      await testRoundTrip(successors);
+      const formerPin = formerToken.encryptPin(pins.formerPin);
+      onReady();
+      journal.append({ type: 'tokenReplaced', custodians, keys, formerPin });
+    } finally {
+      this.close();
+      this.#isInCeremony = false;
+    }
+    this.unlock(pins.pin);
   }
 
   #abandonToken(custodians: readonly string[]): void {
@@ -227,9 +268,15 @@ export class VaultLock {
   }
 
   #finishUnlock(): void {
+    const { token, formerToken, keyring, journal } = this.#options;
     this.#requireOwnToken();
-    this.#options.keyring.reconcile();
-    this.#options.journal.append({ type: 'unsealed' });
+    if (keyring.formerKeys.length > 0) {
+      // The token finds a key by its label only once it has listed them.
+      token.listKeys();
+      formerToken.login();
+    }
+    keyring.reconcile();
+    journal.append({ type: 'unsealed' });
     this.#isLoggedIn = true;
   }
 

@@ -74,6 +74,10 @@ export class Token {
     this.#options = options;
   }
 
+  get isLoggedIn(): boolean {
+    return this.#session !== undefined;
+  }
+
   /** Describes the token without logging in. */
   describe(): NonNullable<VaultStatus['token']> {
     return attempt(() => {

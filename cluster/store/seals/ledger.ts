@@ -37,8 +37,6 @@ export interface SealFinding {
 }
 
 export interface LedgerState {
-  /** Without it, release 1.3.0 would accept rows that have no proof, after a rollback. */
-  readonly phase: 'adopted';
   readonly epoch: number;
   /** They stay until a security administrator clears them. */
   readonly findings: readonly SealFinding[];
@@ -50,7 +48,7 @@ export class Ledger {
   readonly #files: LedgerFiles;
   readonly #log: Log;
   readonly #tables = new Map<SealedTable, Map<string, LedgerEntry>>();
-  #state: LedgerState = { phase: 'adopted', epoch: 0, findings: [] };
+  #state: LedgerState = { epoch: 0, findings: [] };
   readonly #unsaved = new Set<SealedTable | typeof STATE>();
   #saving = Promise.resolve();
 
@@ -64,7 +62,7 @@ export class Ledger {
     for (const table of SEALED_TABLES)
       for (const entry of (await this.#read<readonly Omit<LedgerEntry, 'body'>[]>(table)) ?? [])
         this.#entries(table).set(entry.version.id, { ...entry, body: JSON.stringify(entry.version) });
-    this.change({ ...(await this.#read<LedgerState>(STATE)), phase: 'adopted' });
+    this.change((await this.#read<LedgerState>(STATE)) ?? {});
     await this.save();
   }
 

@@ -140,7 +140,7 @@ export const HIS_TABLES = defineTables({
     // Counting the rows then reads none of the messages.
     'CREATE INDEX his_queue_interface ON his_queue (interface_id, wall_ms)',
     'CREATE TABLE his_queue_cursors (location TEXT NOT NULL PRIMARY KEY, last_position INTEGER NOT NULL, proof TEXT)',
-    // Unused, but release 1.3.0 reads it.
+    // Unused, but the previous release's backups and merges read it.
     'CREATE TABLE open_adoption (id INTEGER PRIMARY KEY)',
     // The version of each patient or item that a poll has last stored, and perhaps a later one that waits for a decision.
     `CREATE TABLE his_polled (

@@ -3,6 +3,14 @@ import { trackChanges } from '../changes.js';
 import { endedBy } from '../compare-rows.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
+/** That of outpatient records (医疗机构病历管理规定, article 29). */
+const KEPT_DAYS = 5479;
+/** That of the answers themselves (programmes.ts). */
+const ANSWERS_KEPT_DAYS = 400;
+const IS_FINISHED = 'resolved_wall_ms IS NOT NULL';
+const PROGRAMME_CHANNELS = "('followUp', 'callSurvey', 'chatSurvey')";
+const HAS_ANSWERS = `${IS_FINISHED} AND channel IN ${PROGRAMME_CHANNELS} AND description <> ''`;
+
 export const TICKETS_TABLES = defineTables({
   baseline: [
     // The number is not unique, because a promoted DR site may reuse one that it had not received.
@@ -121,14 +129,35 @@ export const TICKETS_TABLES = defineTables({
       `UPDATE tickets SET rated = (SELECT name FROM risk_events JOIN accounts ON account_id = risk_events.subject
   WHERE event_id = substr(ticket_id, length('risk-') + 1)) WHERE type = 'riskCase'`,
     ],
+    84: [
+      `CREATE INDEX tickets_finished ON tickets (changed_wall_ms) WHERE ${IS_FINISHED}`,
+      `CREATE INDEX tickets_answers ON tickets (changed_wall_ms) WHERE ${HAS_ANSWERS}`,
+      `CREATE TRIGGER tickets_deleted AFTER DELETE ON tickets BEGIN
+  DELETE FROM ticket_events WHERE ticket_id = OLD.ticket_id;
+  UPDATE ticket_attachments SET removed_wall_ms = OLD.changed_wall_ms, sealed = ''
+    WHERE ticket_id = OLD.ticket_id AND removed_wall_ms IS NULL; END`,
+      // A later answer is added to the ticket as a comment without an author.
+      `CREATE TRIGGER tickets_answers_erased AFTER UPDATE OF description ON tickets
+  WHEN NEW.description = '' AND OLD.description <> '' AND NEW.channel IN ${PROGRAMME_CHANNELS} BEGIN
+  DELETE FROM ticket_events WHERE ticket_id = NEW.ticket_id AND kind = 'comment' AND actor = ''; END`,
+    ],
   },
   tables: {
     tickets: {
       content: 'data',
       retention: {
-        forever: {
-          en: 'A closed ticket can be searched and reopened.',
-          zh: '已关闭的工单仍可查询和重新打开。',
+        expire: [
+          {
+            days: ANSWERS_KEPT_DAYS,
+            after: 'changed_wall_ms',
+            where: HAS_ANSWERS,
+            erase: "description = ''",
+          },
+          { days: KEPT_DAYS, after: 'changed_wall_ms', where: IS_FINISHED },
+        ],
+        note: {
+          en: 'From the last change of a resolved ticket. The shorter period is for the answers that a programme or survey has put into it.',
+          zh: '自已解决工单的最后一次变更起算。较短的期限适用于随访或满意度调查写入工单的答复。',
         },
       },
       merge: {
@@ -143,7 +172,7 @@ export const TICKETS_TABLES = defineTables({
     },
     ticket_events: {
       content: 'data',
-      retention: { forever: { en: 'They are the history of a ticket.', zh: '工单的处理记录。' } },
+      retention: { with: 'tickets' },
       merge: { order: 321, since: 'wall_ms >= ?', version: [] },
       restore: 'records',
       encrypted: ['ticket_events.text'],

@@ -1,7 +1,4 @@
-/**
- * Once a month, reads every file and recording back from a folder target, and rewrites what is missing or damaged. A bucket
- * is left alone: its server verifies its own objects, and reading them all may cost money.
- */
+/** Regularly reads every file and recording back from the target, and rewrites what is missing or damaged. */
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { idTimeMs } from '#cluster/base/ids.js';
@@ -14,6 +11,8 @@ import { findSetting, openTarget, type TargetSetting } from './target-setting.js
 import { findProgress, saveProgress, type ScrubResult, type ScrubStatus } from './target-status.js';
 
 const INTERVAL_MS = 30 * DAY_MS;
+/** Reading a bucket may cost money. */
+const BUCKET_INTERVAL_MS = 90 * DAY_MS;
 const FILES_PER_BATCH = 20;
 
 interface Batch {
@@ -81,7 +80,7 @@ async function scrubRecordings(
 export async function continueScrub(services: TargetServices): Promise<number> {
   const { tables, clock } = services;
   const setting = await findSetting(services);
-  if (setting === undefined || setting.location.kind === 's3') return IDLE;
+  if (setting === undefined) return IDLE;
   // The copy job reports a target that cannot be used, and its backlog is not damage.
   const status = await findProgress(tables, 'status');
   const isBehind = status?.kinds.some(
@@ -92,7 +91,8 @@ export async function continueScrub(services: TargetServices): Promise<number> {
   const saved = await findProgress(tables, 'scrub');
   let scrub = saved !== undefined && saved.startedWallMs >= setting.savedWallMs ? saved : undefined;
   if (scrub?.endedWallMs !== null) {
-    if (clock.wallMs() < (scrub?.endedWallMs ?? setting.savedWallMs) + INTERVAL_MS) return IDLE;
+    const intervalMs = setting.location.kind === 's3' ? BUCKET_INTERVAL_MS : INTERVAL_MS;
+    if (clock.wallMs() < (scrub?.endedWallMs ?? setting.savedWallMs) + intervalMs) return IDLE;
     const counts = { intact: 0, repaired: 0, lost: 0 };
     scrub = {
       startedWallMs: nowOf(clock),

@@ -78,7 +78,7 @@ async function logIn({ page }: PanelBrowser, role: string): Promise<Page> {
   await page.goto(`${origin}/healthz`);
   const request = {
     method: 'POST',
-    headers: { 'x-wardline': '1', 'content-type': 'application/json' },
+    headers: { 'x-wardline': '1', 'x-wardline-revision': '*', 'content-type': 'application/json' },
     body: JSON.stringify({ role }),
   };
   const status = await page.evaluate(

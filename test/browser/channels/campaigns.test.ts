@@ -227,7 +227,7 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
 
     const url = `/api/approvals/${pages.panel.identity.options.cache.approvals.find(({ kind }) => kind === 'broadcast')?.approvalId}/decision`;
     const own = await page.evaluate<string>(
-      `fetch('${url}', { method: 'POST', headers: { 'x-wardline': '1', 'content-type': 'application/json' },
+      `fetch('${url}', { method: 'POST', headers: { 'x-wardline': '1', 'x-wardline-revision': '*', 'content-type': 'application/json' },
         body: '{"decision":"approve"}' }).then((response) => response.text())`,
     );
     assert.match(own, 'PANEL_APPROVAL_REFUSED');

@@ -70,7 +70,7 @@ export class Desk extends ChinesePage {
 
   /** Sends a request as this person, and returns the text of the response. */
   post(path: string, body: object): Promise<string> {
-    const headers = { 'x-wardline': '1', 'content-type': 'application/json' };
+    const headers = { 'x-wardline': '1', 'x-wardline-revision': '*', 'content-type': 'application/json' };
     return this.page.evaluate(async ({ url, ...init }) => (await fetch(url, init)).text(), {
       url: `/api/${path}`,
       method: 'POST',

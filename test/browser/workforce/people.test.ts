@@ -203,7 +203,7 @@ spec('people in the browser', { deadlineMs: 180_000 }, (it, before) => {
   it('revokes an API key', async () => {
     const { page } = pages;
     const body = JSON.stringify({ name: 'his', displayName: 'HIS', roles: ['integration'], departments: [] });
-    const headers = { 'content-type': 'application/json', 'x-wardline': '1' };
+    const headers = { 'content-type': 'application/json', 'x-wardline': '1', 'x-wardline-revision': '*' };
     const status = await page.evaluate(
       (init) => fetch('/api/accounts', init).then((answer) => answer.status),
       { method: 'POST', headers, body },

@@ -242,6 +242,17 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
     );
   });
 
+  it('never come from an English text that still asks the former question', async (t) => {
+    const scene = await ProgrammeScene.open(t, store);
+    const en = 'Do you take your medicine every day?';
+    await scene.approve(asking({ ...TAKES, texts: { ...TAKES.texts, en } }));
+    const manager = await scene.user('dutyManager');
+    const save = (texts: typeof TAKES.texts, corrections: string[] = []) =>
+      manager('programmes/heart', { ...asking({ ...TAKES, texts }), corrections, revision: 2 });
+    assert.match((await save({ zh: '您最近一周漏服过药吗？', en })).body, /questions\.0\.texts\.en/);
+    assert.is((await save({ zh: '您每天都按医嘱服药吗？', en }, ['medicine'])).statusCode, 200);
+  });
+
   it('are reported under the text that each patient saw, and judged by the limit in force, in any order of edits', async (t) => {
     const scene = await ProgrammeScene.open(t, store);
     const draw = (count: number): number => t.rng.bytes(1)[0]! % count;

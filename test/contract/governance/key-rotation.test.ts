@@ -84,7 +84,11 @@ spec('data after a key rotation', { deadlineMs: DEADLINE_MS }, (it, before) => {
     rotated = withKey(old, newKey + oldKey);
     for (const number of NUMBERS) await setOptOut(old, number, 1, 10);
     oldBackup = await readFile(await backUp(old));
-    await old.keyring.markKitSaved(Object.keys(await old.keyring.readKitFiles()));
+    const fromPanel = Object.keys(await old.keyring.readKitFiles());
+    await old.keyring.markKitSaved(fromPanel);
+    assert.is((await old.keyring.findOwnState())?.kitWallMs, null, 'a kit without the CA does not count');
+    await old.keyring.markKitSaved([...fromPanel, 'ca/ca-key.pem']);
+    assert.type((await old.keyring.findOwnState())?.kitWallMs, 'number');
   });
 
   it('closes the CDR of a call in progress with the new key, without a restart', async () => {

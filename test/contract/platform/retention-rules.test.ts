@@ -161,6 +161,34 @@ spec('the retention job', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(await read('contact_id', 'survey_responses'), 'kept');
   });
 
+  it("erases a programme's answers from a resolved ticket after 400 days, and deletes a ticket after 15 years", async () => {
+    const ticket = (id: string, channel: string, days: number, resolved = '1'): readonly string[] => [
+      `INSERT INTO tickets (ticket_id, number, type, priority, department, channel, contact_id, created_by, created_wall_ms,
+        changed_wall_ms, response_due_wall_ms, resolution_due_wall_ms, resolved_wall_ms, phone, subject, description)
+        VALUES ('${id}', 1, '', '', '', '${channel}', 'call-${id}', '', ${ago(days)}, ${ago(days)}, 0, 0, ${resolved}, '', '', 'text')`,
+      `INSERT INTO ticket_events (ticket_id, event_id, wall_ms, actor, kind) VALUES
+        ('${id}', 'answer', 0, '', 'comment'), ('${id}', 'note', 0, 'li', 'comment')`,
+      `INSERT INTO ticket_attachments VALUES ('${id}', '${id}', 1, '', 0, NULL, 'key')`,
+    ];
+    await startWith([
+      ...ticket('answered', 'followUp', 401),
+      ...ticket('complaint', 'phone', 5478),
+      ...ticket('expired', 'phone', 5480),
+      ...ticket('held', 'followUp', 5480),
+      ...ticket('open', 'followUp', 5480, 'NULL'),
+      ...ticket('recent', 'followUp', 399),
+      hold('one', "'call-held'"),
+    ]);
+    await expire();
+    assert.is(await read('ticket_id', 'tickets'), 'answered complaint held open recent');
+    assert.is(await read('ticket_id', "tickets WHERE description = ''"), 'answered');
+    assert.is(await read('event_id', "ticket_events WHERE ticket_id IN ('answered', 'expired')"), 'note');
+    assert.is(
+      await read('sha256', "ticket_attachments WHERE removed_wall_ms > 0 AND sealed = ''"),
+      'expired',
+    );
+  });
+
   it('takes the period of conversations from the active chat settings', async () => {
     await startWith([
       conversation('old', 'ended', 181),

@@ -137,6 +137,25 @@ spec('two users of one settings form', { deadlineMs: 60_000 }, (it, before) => {
       assert.is(await reloaded.readMark(), 7);
     });
 
+  it('a save without a revision is refused with status 428, and changes nothing', async () => {
+    const { panel, send } = site.a;
+    const { revision, targets } = await send('GET', 'ticket-settings');
+    const headers = { 'x-wardline': '1', cookie: await panel.logIn(['operations', 'dutyManager']) };
+    const duties = { departments: [], skills: [], takesEmergencies: true };
+    for (const [method, url, payload] of [
+      ['PUT', '/api/ticket-settings', { targets: targets.map((one: object) => ({ ...one, responseMinutes: 7 })) }],
+      ['POST', '/api/staff/seats/8001', duties],
+    ] as const) {
+      const response = await panel.server.inject({ method, url, headers, payload });
+      assert.equal(
+        [response.statusCode, response.json().error.code],
+        [428, 'PANEL_REVISION_REQUIRED'],
+        response.body,
+      );
+    }
+    assert.is((await send('GET', 'ticket-settings')).revision, revision);
+  });
+
   it('the second is told about a host name that the other node has saved', async () => {
     const { a, hosts } = site;
     const { rollout } = await a.send('GET', 'certificates');

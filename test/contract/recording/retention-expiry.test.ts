@@ -18,6 +18,7 @@ import { makeFolder } from '#test/support/store/make-folder.js';
 import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { createSeals, sealPlainRows } from '#test/support/store/test-seals.js';
 import { DAY_MS } from '#test/support/vault/vault-scene.js';
+import { createHardwareToken, HARDWARE_PIN } from '#test/support/vault/hardware-token.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 /** Longer than the emergency period of 2 years plus the rest of the key's quarter. */
@@ -365,6 +366,35 @@ spec('the key packet job', { deadlineMs: 120_000 }, (it) => {
       deadlineMs: 30_000,
       intervalMs: 500,
     });
+  });
+
+  it("re-encrypts a vault's own recordings after its move to a hardware token, and then lets the former token go", async (t) => {
+    const site = await CustodySite.open(t);
+    const vault = site.vault('v');
+    const archived = await site.record('inpatient', { vaults: [vault] });
+    await site.archiveRecords();
+    await site.passDays(200);
+    const recent = await site.record('emergency', { vaults: [vault] });
+    const formerPin = readFileSync(`${vault.folder}/pin`, 'utf8');
+    await site.passDays(1);
+    await vault.restart(createHardwareToken(t).options);
+    await vault.console('moveKeys', { custodians: ['Li', 'Wang'], pin: HARDWARE_PIN, formerPin });
+    const runJob = async (...unreachable: readonly string[]) => {
+      await site.cutOff('w', ...unreachable);
+      await site.runTask('key-packets');
+      return (await vault.panel('status')).replacedTokens;
+    };
+    await site.passDays(1);
+    assert.equal([await runJob(), await runJob()], ['needed', 'needed'], 'the archive has the former packet');
+    await site.archiveRecords();
+    assert.is(await runJob('d'), 'needed', 'a node may have the former packet');
+    await waitFor('the nodes have caught up', async () => (await runJob()) === 'unused');
+    await vault.console('deleteReplacedTokens', { custodians: ['Li', 'Wang'] });
+    site.vaults.pop();
+    for (const part of [archived, recent]) {
+      assert.equal(await site.decryptersOf(part), []);
+      await site.assertPlays(part);
+    }
   });
 
   it('adds the packet for a vault that the recorder did not know', async (t) => {

@@ -120,6 +120,20 @@ spec('replacing or removing a machine', { deadlineMs: 120_000 }, (it) => {
     assert.equal(await onlyCopiesOf('b'), [{ kind: 'unmerged', count: 1 }]);
   });
 
+  it('invites a vault host for a vault with keys only while the backup target has all of them', async (t) => {
+    const { site, backUpKeys, operator } = await openSite(t);
+    site.panel.answers.set('invite', { invitationId: 'two', token: 't', expiresWallMs: 0 });
+    const body = { kind: 'vault', hostId: 'h', address: '10.77.0.41' } as const;
+    const invite = () => operator.ask('POST /api/membership/invitations', { body });
+    await assertRejects(invite(), /JOIN_VAULT_NOT_BACKED_UP/);
+    await backUpKeys('v');
+    assert.is((await invite()).invitationId, 'two');
+    await site.vault('v').console('rotate');
+    await assertRejects(invite(), /JOIN_VAULT_NOT_BACKED_UP/);
+    await site.vault('v').console('seal');
+    await assertRejects(invite(), /JOIN_VAULT_NOT_READY/);
+  });
+
   it('leads the custodians of an empty vault to its keys', async (t) => {
     const { site, backUpKeys, operator } = await openSite(t);
     const part = await site.record('outpatient');

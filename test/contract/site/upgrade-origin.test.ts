@@ -1,4 +1,4 @@
-/** Each way in which this release may find itself on a machine of a release before 1.3. */
+/** Each way in which this release may find itself on a machine of a release before 1.4. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { RealClock } from '#cluster/base/clock.js';
@@ -12,7 +12,7 @@ import { assert, assertRejects, spec, type TestContext } from '#test/support/spe
 import { makeFolder } from '#test/support/store/make-folder.js';
 
 /** The `SCHEMA_RELEASE` with which each release has rendered its files. */
-const SCHEMA_RELEASES = { '1.0': 24, '1.2': 30, '1.3': 35 };
+const SCHEMA_RELEASES = { '1.0': 24, '1.2': 30, '1.3': 35, '1.4': 41 };
 
 function openMachine(t: TestContext, release: keyof typeof SCHEMA_RELEASES) {
   const folder = makeFolder(t);
@@ -25,18 +25,18 @@ function openMachine(t: TestContext, release: keyof typeof SCHEMA_RELEASES) {
 }
 
 spec('the origin of an upgrade', (it) => {
-  it('may not be older than 1.3: the check, `wardline apply` and each service refuse, and write nothing', async (t) => {
-    for (const release of ['1.0', '1.2'] as const) {
+  it('may not be older than 1.4: the check, `wardline apply` and each service refuse, and write nothing', async (t) => {
+    for (const release of ['1.0', '1.2', '1.3'] as const) {
       const { folder, node, start } = openMachine(t, release);
       const clock = new RealClock();
       for (const attempt of [() => checkSite(node, clock), () => applySite(node, clock), start])
-        await assertRejects(attempt(), /before 1\.3, and upgrades start at 1\.3/);
+        await assertRejects(attempt(), /before 1\.4, and upgrades start at 1\.4/);
       assert.equal(readdirSync(folder).toSorted(), ['node.json', 'site.json']);
     }
   });
 
-  it('may be 1.3', async (t) => {
-    const { node, start } = openMachine(t, '1.3');
+  it('may be 1.4', async (t) => {
+    const { node, start } = openMachine(t, '1.4');
     assert.is((await start()).own.id, 'a');
     await assertRejects(checkSite(node, new RealClock()), /was not set up with/);
   });
@@ -55,9 +55,9 @@ spec('the origin of an upgrade', (it) => {
       return `${status} ${stderr}`.trim();
     };
     assert.match(
-      install('1.2.0+20261231000000'),
-      /^1 .*Install the site again, and restore its backup\. Nothing was changed/,
+      install('1.3.0+20270103000000'),
+      /^1 .*install the site again and restore its backup\. Nothing was changed/,
     );
-    assert.equal([install('1.3.0+1'), install('1.10.0+1'), install('1.2.0+1', false)], ['0', '0', '0']);
+    assert.equal([install('1.4.0+1'), install('1.10.0+1'), install('1.2.0+1', false)], ['0', '0', '0']);
   });
 });

@@ -70,9 +70,8 @@ spec('backup and restore', { deadlineMs: DEADLINE_MS }, (it, before) => {
     await untilAlarm(box, 'b', 'recoveryKitMissing', true);
     assert.match(
       await wardline(box, 'b', 'backup', 'save-kit', kit, '--passphrase-file', `${folder}/right`),
-      /^Saved/,
+      /^Saved[^]*does not count as saved/,
     );
-    await untilAlarm(box, 'b', 'recoveryKitMissing', false);
     const isScheduled = async (): Promise<unknown> => {
       const all = await listBackups(box, 'b');
       const copies = all.map(({ origin, nodeIds }) => `${origin} ${String(nodeIds.length)}`);

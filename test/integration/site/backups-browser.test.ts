@@ -62,7 +62,7 @@ spec('backups in the browser', { deadlineMs: 250_000 }, (it) => {
     await first.page.fill('#passphrase', PASSPHRASE);
     await first.page.fill('#repeated', PASSPHRASE);
     await downloadBy(first, () => click(first, 'Save'), `${folder}/kit`);
-    await first.page.getByText('Last saved on').waitFor();
+    await first.page.getByText('No complete recovery kit has been saved').waitFor();
     await click(first, 'Import a kit');
     await first.page.setInputFiles('.ant-modal input[type=file]', `${folder}/kit`);
     await first.page.fill('#passphrase', PASSPHRASE);

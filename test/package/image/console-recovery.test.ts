@@ -291,7 +291,10 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
       assert.match(await connect({ ...right, ...wrong }), 'failed the test');
     assert.is(await readPid('vault'), vault);
 
-    assert.match(await connect(right, NAME, ...CUSTODIANS), 'uses the token "ward hsm"');
+    assert.match(
+      await connect(right, [/it is lost\): /, ''], NAME, ...CUSTODIANS),
+      'uses the token "ward hsm"',
+    );
     // An update of the driver keeps the keys.
     await a.run(MAKE_DEB);
     const updated = { ...right, module: '/usr/lib/libvendor.so' };
@@ -302,8 +305,9 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
       await a.run('systemctl restart wardline-vault; wardline vault status --json'),
       /"unsealed"[^]*"ward hsm"/,
     );
-    assert.match(await token('Delete replaced tokens', NAME), 'Deleted');
+    assert.match(await token('Delete replaced tokens'), 'may still need');
 
+    await use(t, a, 'Key vault > More > Lock', YES);
     await token('New software token', NAME, ...CUSTODIANS, NEW_PIN);
     assert.match(await a.run('wardline vault status --json'), /"unsealed"[^]*"label": "wardline"/);
     assert.is(await readPid('calls'), calls);

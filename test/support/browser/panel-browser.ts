@@ -94,7 +94,7 @@ export class PanelBrowser {
   /** Files a request for approval that authorises nothing, as a script of this user would. */
   async requestApproval(subject: string): Promise<void> {
     const body = JSON.stringify({ kind: 'general', subject, reason: '家属申请，法院来函', hours: 24 });
-    const headers = { 'x-wardline': '1', 'content-type': 'application/json' };
+    const headers = { 'x-wardline': '1', 'x-wardline-revision': '*', 'content-type': 'application/json' };
     await this.page.evaluate((init) => fetch('/api/approvals', init).then((response) => response.text()), {
       method: 'POST',
       headers,

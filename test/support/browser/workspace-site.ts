@@ -41,7 +41,7 @@ export async function requestInPage<T>(
   return page.evaluate(
     async (request) => {
       const startMs = performance.now();
-      const headers = { 'x-wardline': '1', 'content-type': 'application/json' };
+      const headers = { 'x-wardline': '1', 'x-wardline-revision': '*', 'content-type': 'application/json' };
       const response = await fetch(`/api/${request.path}`, {
         method: request.method,
         headers,

@@ -6,14 +6,13 @@ import type { buildPackage, PackageOptions } from '#ops/tooling/package/build-pa
 import { projectRoot } from '../project-files.js';
 
 const RELEASES = {
-  '1.3': { commit: '8f36353e995755f1c4dd6812a58c6db07349ec8f', builtAt: '2027-01-03T00:00:00Z' },
+  '1.4': { commit: '180528a71de925d345d924a02b8fd42042d9d13b', builtAt: '2027-01-09T00:00:00Z' },
 };
 const BUILD_DEADLINE_MS = 30 * 60_000;
 /** The Node that the past package gets. An older one makes its upgrade cross Node's versions, as a real site's does. */
 const PAST_NODE = process.env['WARDLINE_PAST_NODE'] ?? process.execPath;
 /**
- * The type check would take most of the time, and does not change the output. Release 1.3 packages the Node that runs it, and
- * refuses one without a licence file.
+ * The type check would take most of the time, and does not change the output. A release packages the Node that runs it.
  */
 const BUILD = `set -e; mkdir -p "$2"; git -C "$0" archive "$1" | tar -xC "$2"; cd "$2"
   sed -i 's/"compilerOptions": {/&"noCheck": true,/' tsconfig.json

@@ -167,7 +167,7 @@ export class Operator {
     const [method = '', path = ''] = key.split(' ');
     // curl empties its cookie jar before writing it, so a concurrent request could find no session there.
     const jar = `${this.#cookies}-${randomUUID()}`;
-    const session = ['-b', this.#cookies, '-c', jar, '-H', 'X-Wardline: 1'];
+    const session = ['-b', this.#cookies, '-c', jar, '-H', 'X-Wardline: 1', '-H', 'X-Wardline-Revision: *'];
     const data = body === undefined ? [] : ['-H', 'Content-Type: application/json', '--data-binary', '@-'];
     const url = `${PANEL_URL}${path.replace(/:\w+|$/, parameter)}`;
     await this.#followPanel();

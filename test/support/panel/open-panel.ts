@@ -560,6 +560,10 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     filters,
     records,
     logIn: (roles, departments = [], displayName) => logInAs(identity, roles, departments, displayName),
-    headers: (cookie) => ({ 'x-wardline': '1', ...(cookie === undefined ? {} : { cookie }) }),
+    headers: (cookie) => ({
+      'x-wardline': '1',
+      'x-wardline-revision': '*',
+      ...(cookie === undefined ? {} : { cookie }),
+    }),
   };
 }

@@ -75,6 +75,8 @@ export class PanelClient {
       method,
       '-H',
       'X-Wardline: 1',
+      '-H',
+      'X-Wardline-Revision: *',
       '-w',
       '%{http_code}',
     ];

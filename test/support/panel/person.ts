@@ -64,7 +64,20 @@ export class Person {
   /** @param resolve Returns the address to which the panel's host name currently leads. */
   static inLab(box: Box, resolve: () => string, name: string): Person {
     const jar = `${box.stateFolder}/cookies-${name}`;
-    const curl = ['curl', '-skS', '-m', '30', '-b', jar, '-c', jar, '-H', 'X-Wardline: 1'];
+    const curl = [
+      'curl',
+      '-skS',
+      '-m',
+      '30',
+      '-b',
+      jar,
+      '-c',
+      jar,
+      '-H',
+      'X-Wardline: 1',
+      '-H',
+      'X-Wardline-Revision: *',
+    ];
     return new Person(name, {
       wallMs: () => Date.now(),
       send: (method, path, body) => {

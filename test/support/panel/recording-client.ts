@@ -192,7 +192,14 @@ export class RecordingClient {
     const cookies = `${this.#box.stateFolder}/cookies-${this.#id}-${role}`;
     const output = `${this.#box.stateFolder}/response-${randomUUID()}`;
     // Only a login writes the cookie file, so that requests can run concurrently.
-    const session = [path === 'session/demo' ? '-c' : '-b', cookies, '-H', 'X-Wardline: 1'];
+    const session = [
+      path === 'session/demo' ? '-c' : '-b',
+      cookies,
+      '-H',
+      'X-Wardline: 1',
+      '-H',
+      'X-Wardline-Revision: *',
+    ];
     const curl = ['curl', '-sSk', '-o', output, '-w', '%{http_code} %{time_total}', ...session, ...more];
     try {
       const printed = await this.#box.runIn('his', [...curl, `${this.#url}/${path}`], DEADLINE_MS);

@@ -85,13 +85,15 @@ export async function startTestVault(
   const configure = (): void => {
     process.env['SOFTHSM2_CONF'] = softHsmConfigFile(folder);
   };
+  const softToken = { module, label: 'wardline', configure };
   const settings: VaultOptions = {
     siteId: TEST_SITE_ID,
     vaultId,
     nodeIds: ['a', 'b', 'c'],
     peerVault: undefined,
     folder,
-    token: { module, label: 'wardline', configure },
+    token: softToken,
+    softToken,
     isOwnSoftHsm: true,
     pinFile: `${folder}/pin`,
     isAutoInit: true,

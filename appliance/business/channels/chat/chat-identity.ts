@@ -18,8 +18,6 @@ interface CodeStep {
   readonly step: 'code';
   readonly phone: string;
   readonly key: string;
-  /** Only release 1.3 reads it, when it continues the chat during an upgrade. */
-  readonly code: string;
   readonly expiresWallMs: number;
   readonly attemptsLeft: number;
 }
@@ -138,7 +136,7 @@ export class ChatIdentity {
     const expiresWallMs = this.#parts.clock.wallMs() + CODE_VALID_MS;
     return {
       outcome: 'ask',
-      next: { step: 'code', phone, key, code, expiresWallMs, attemptsLeft: CODE_ATTEMPTS },
+      next: { step: 'code', phone, key, expiresWallMs, attemptsLeft: CODE_ATTEMPTS },
       text: 'askCode',
       codeRequest: {
         key,

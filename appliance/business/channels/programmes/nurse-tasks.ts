@@ -97,7 +97,8 @@ function describe(parts: ProgrammeParts, contact: Contact, { lines, level: total
     .filter(({ level }) => isClinical(contact.plan) || total !== 'emergency' || level === total)
     .map(({ question, answer, level }) => `${MARKS[level]}${question} ${answer}`)
     .join('\n');
-  return [head, CAUTION, answers.slice(head.length + CAUTION.length + 2 - TEXT_LENGTH_MAX)].join('\n');
+  const top = isClinical(contact.plan) || total === 'emergency' ? `${head}\n${CAUTION}` : head;
+  return `${top}\n${answers.slice(top.length + 1 - TEXT_LENGTH_MAX)}`;
 }
 
 const countFlags = ({ answers }: Contact): number =>

@@ -20,7 +20,7 @@ import { surveySettings } from './after-contact/survey-settings.js';
 import { listInherited, listSurveys, storeSurvey } from './after-contact/surveys.js';
 import { findPlanProblem, isClinical, listObstacles, needsClinician, wordingOf } from './model/plan.js';
 import { isRated } from './model/anonymity.js';
-import { continueSeries } from './model/versions.js';
+import { continueSeries, findStaleTranslation } from './model/versions.js';
 import { manages, PLAN_MANAGERS, RESULT_READERS } from './model/roles.js';
 import { findRepeatedRule, isSurvey, isSurveyId, sendsLinks } from './model/survey.js';
 import { draftInvitation } from './patient-texts.js';
@@ -276,11 +276,11 @@ export async function savePlan(
   const { content = null } = revision > 0 ? await getRow(context, actor, id) : {};
   if (content !== null && isClinical(parsePlan(content)) !== isClinical(plan))
     throw badField('purpose', 'cannot be changed', programmeHints.samePurpose.en);
-  const { series, corrections } = continueSeries(
-    content === null ? { questions: [] } : parsePlan(content),
-    plan,
-    claimed,
-  );
+  const inForce = content === null ? { questions: [] } : parsePlan(content);
+  const { series, corrections } = continueSeries(inForce, plan, claimed);
+  const stale = findStaleTranslation(inForce, plan, corrections);
+  if (stale >= 0)
+    throw badField(`questions.${String(stale)}.texts.en`, 'is unchanged', programmeHints.staleTranslation.en);
   const draft = JSON.stringify({
     ...plan,
     ...(corrections.length > 0 && { corrections }),

@@ -3,7 +3,7 @@ import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import type { HisDepartment } from '#cluster/contracts/patient.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
-import { defineSettings, withOwnVersion } from '../../base/settings.js';
+import { defineSettings } from '../../base/settings.js';
 import { NO_MAP } from './model/clinic-scope.js';
 import type { ClinicMap, ClinicMapView, EditedClinicMap } from './schemas.js';
 import { accessHints } from './model/hints.js';
@@ -13,7 +13,7 @@ const RECENT_CLINICS = `SELECT IFNULL(fields ->> 'department', fields ->> 'depar
   FROM his_items INDEXED BY his_items_changed
   WHERE +kind IN ('appointment', 'encounter') AND clinic IS NOT NULL ORDER BY changed_wall_ms DESC LIMIT 3000`;
 
-const clinicMap = defineSettings({ kind: 'clinic-map', initial: NO_MAP, toStored: withOwnVersion });
+const clinicMap = defineSettings({ kind: 'clinic-map', initial: NO_MAP });
 
 /** Asks the leader, so that a change applies at once on every node. Without one, it reads the replica. */
 export const readClinicMap = clinicMap.readLatest;

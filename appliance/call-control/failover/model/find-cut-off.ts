@@ -7,13 +7,9 @@ import type { CallState } from '../../calls/model/call-types.js';
 
 /** The partner's last takeover of the address. Empty if it has held the address since the site was switched on. */
 export interface LastTakeover {
-  /** What it has adopted, by `listIds`. Release 1.3 does not record that. */
+  /** What it has adopted, by `listIds`. */
   readonly adoptedIds?: readonly string[] | undefined;
-  readonly note?: { readonly atWallMs: number } | undefined;
 }
-
-/** Maximum clock difference between partners; with more, planned moves are refused. */
-const CLOCK_SKEW_MS_MAX = 2000;
 
 /** A request keeps its ID while it is being dialled. */
 const idOf = ({ callId, callback }: CallState): string => callback?.entryId ?? callId;
@@ -24,16 +20,10 @@ export function listIds({ calls, entries }: Callers): readonly string[] {
 
 /** @param knownIds What either node is handling now, and what has come from the partner in the first place. */
 export function findCutOff(left: Callers, taken: LastTakeover, knownIds: readonly string[]): Callers {
-  const { adoptedIds, note } = taken;
-  const known = new Set([...knownIds, ...(adoptedIds ?? [])]);
-  const sinceWallMs = adoptedIds === undefined && note ? note.atWallMs + CLOCK_SKEW_MS_MAX : -Infinity;
+  const known = new Set([...knownIds, ...(taken.adoptedIds ?? [])]);
   return {
     // A handoff ends every call here, but gives no reason.
-    calls: left.calls.filter(
-      (call) => call.endReason === undefined && call.openedWallMs > sinceWallMs && !known.has(idOf(call)),
-    ),
-    entries: left.entries.filter(
-      ({ callId, arrivedWallMs }) => arrivedWallMs > sinceWallMs && !known.has(callId),
-    ),
+    calls: left.calls.filter((call) => call.endReason === undefined && !known.has(idOf(call))),
+    entries: left.entries.filter(({ callId }) => !known.has(callId)),
   };
 }

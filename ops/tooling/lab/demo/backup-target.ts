@@ -15,7 +15,7 @@ export async function addDemoBackupTarget(context: DemoContext): Promise<void> {
   const keyring = new Keyring({ host, seals: context.seals });
   const kit = await keyring.readKitFiles();
   await writeFile(`${labFolder}/recovery-kit.json`, JSON.stringify(kit), { mode: 0o600 });
-  await keyring.markKitSaved(Object.keys(kit));
+  await keyring.markKitSaved([...Object.keys(kit), 'ca/ca-key.pem']);
   // In single mode the node has no disk of its own, and a target on the same disk is refused.
   if (own.dev === lab.dev) return;
   const folder = `${labFolder}/backup-target`;

@@ -41,7 +41,12 @@ function openClient(panelUrl: string): Send {
   return async <Result>(path: string, body?: object) => {
     const sent = request(`${panelUrl}api/${path}`, {
       method: body === undefined ? 'GET' : 'POST',
-      headers: { cookie, 'x-wardline': '1', ...(body && { 'content-type': 'application/json' }) },
+      headers: {
+        cookie,
+        'x-wardline': '1',
+        'x-wardline-revision': '*',
+        ...(body && { 'content-type': 'application/json' }),
+      },
       signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
       agent: false,
       // The certificate is self-signed and the connection is local.

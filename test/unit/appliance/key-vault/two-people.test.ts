@@ -142,6 +142,11 @@ spec('one pinned person at the key vault', { deadlineMs: 30_000 }, (it, before) 
       await vault.console('recoveryCode', { custodians: ['Li', 'Wang'] });
       await revealsNoKey(vault.panel('exportKeys'));
     },
+    confirmReplacedUnused: async () => {
+      const { keys } = await vault.panel('status');
+      await vault.panel('confirmReplacedUnused', { fingerprints: [] });
+      assert.equal((await vault.panel('status')).keys, keys);
+    },
     offerKeys: async () => {
       const before = await vault.panel('status');
       await vault.panel('offerKeys', { exports: ['AAAA'] });

@@ -5,22 +5,17 @@ import { NAME, openDialog } from './example-dialog.js';
 interface Given {
   readonly state?: string;
   readonly answers: readonly string[];
-  readonly listing?: string;
+  readonly replacedTokens?: string;
 }
 
 const WRONG_NAME = 'That is not its name';
 
 function run(step: typeof restoreKeys | typeof deleteReplacedTokens, given: Given): Promise<string> {
-  const {
-    state = 'unsealed',
-    answers,
-    listing = 'pin\nreplaced-1\nreplaced-22\nreplaced-3.tar\nnot-replaced-4\ntokens\n',
-  } = given;
+  const { state = 'unsealed', answers, replacedTokens } = given;
   const { dialog, steps, finish } = openDialog(answers);
-  const inFolder = async (...command: string[]) =>
-    command[0] === 'ls' ? listing : steps.push(command.join(' '));
-  const vault = async (method: string) => method === 'status' && { state };
-  return finish(step(dialog, { vault, inFolder } as never));
+  const vault = async (method: string) =>
+    method === 'status' ? { state, replacedTokens } : steps.push(method);
+  return finish(step(dialog, { vault } as never));
 }
 
 const STATUS = { primaryKeyLabels: ['sign', 'wrap'] };
@@ -39,31 +34,38 @@ cases(
 
 cases(
   'giving up the keys for new ones',
-  ([peerFingerprint, answer]: readonly [string | null, string]) => {
+  ([peerFingerprint, answer, state = 'tokenMissing']: readonly [string | null, string, string?]) => {
     const { dialog, finish } = openDialog([answer]);
-    return finish(confirmNewKeys(dialog, { peerFingerprint } as never));
+    return finish(confirmNewKeys(dialog, { peerFingerprint, state } as never));
   },
   [
     ['warns that every recording is lost', [null, NAME], 'NO EARLIER RECORDING CAN BE PLAYED AGAIN'],
-    ['asks to check the other vault', ['peer', NAME], 'ALL'],
+    ['asks to check the other vault', ['peer', NAME, 'unsealed'], 'ALL'],
+    [
+      'is refused while the only token works',
+      [null, NAME, 'unsealed'],
+      'The present token works, and only it can decrypt the recordings',
+    ],
     ["needs the machine's name", ['peer', 'yes'], `ALL, ${WRONG_NAME}`],
   ],
 );
 
+const UNUSED = { replacedTokens: 'unused', answers: [NAME, 'Li', 'Wu'] };
+
 cases('deleting replaced tokens', (given: Given) => run(deleteReplacedTokens, given), [
-  ['deletes only those', { answers: [NAME] }, 'rm -r -- "$@" replaced-1 replaced-22'],
-  ["needs the machine's name", { answers: ['yes'] }, WRONG_NAME],
+  ['asks the vault', UNUSED, 'deleteReplacedTokens'],
+  ["needs the machine's name", { ...UNUSED, answers: ['yes'] }, WRONG_NAME],
   [
     'needs an unlocked vault',
-    { answers: [NAME], state: 'sealed' },
+    { ...UNUSED, state: 'sealed' },
     'Unlock the vault first, to show that its token works',
   ],
   [
-    'needs a vault with keys',
-    { answers: [NAME], state: 'uninitialised' },
-    'Unlock the vault first, to show that its token works',
+    'is refused while recordings may need one',
+    { ...UNUSED, replacedTokens: 'needed' },
+    'Recordings may still need a replaced token',
   ],
-  ['says if there is none', { answers: [NAME], listing: 'tokens\n' }, 'No replaced token is on this machine'],
+  ['says if there is none', { answers: [NAME] }, 'No replaced token is on this machine'],
 ]);
 
 const THEN = 'wardline vault approvers list, wardline vault unlock';

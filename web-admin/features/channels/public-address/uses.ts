@@ -1,6 +1,6 @@
 /**
- * The features that give patients a link to the public listener. Each keeps the address in its own settings, where release
- * 1.3 reads it, and where its presence can mean that links are sent. So a feature without an address is never given one here.
+ * The features that give patients a link to the public listener. Each keeps the address in its own settings, where the
+ * previous release and the API read it, and where its presence can mean that links are sent. So a feature without an address is never given one here.
  */
 import type { ServiceContext } from '#appliance/business/base/context.js';
 import { readChatSettings, saveChatSettings } from '#appliance/business/channels/chat/index.js';

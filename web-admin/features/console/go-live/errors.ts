@@ -445,9 +445,11 @@ export const goLiveErrors = defineErrors({
   GO_LIVE_NO_RECOVERY_KIT: {
     message:
       'no recovery kit with the current keys has been saved, so a backup could not be restored onto new machines',
-    action: 'Ask a security administrator to save it.',
+    action: "At a node's console, choose Key vault > Save the recovery kit.",
     retryable: false,
-    page: { zh: '尚未保存包含当前密钥的恢复包，备份将无法恢复到新机器上。请安全管理员保存恢复包。' },
+    page: {
+      zh: '尚未保存包含当前密钥的恢复包，备份将无法恢复到新机器上。请在节点控制台选择“Key vault → Save the recovery kit”。',
+    },
   },
   GO_LIVE_NO_VAULT: {
     message: 'the site has no key vault, so calls are not recorded',

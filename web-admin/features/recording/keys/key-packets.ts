@@ -9,9 +9,12 @@ import type { KeyPacket } from '#cluster/contracts/recorder.js';
 import type { ArchiveManifest } from '#cluster/store/archive/archive-port.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED, type Store } from '#cluster/store/store.js';
+import { findProgress } from '#ops/backup/target/target-status.js';
 import type { PanelDependencies } from '#web-admin/http/route-registry.js';
 import type { Vaults } from '#web-admin/site-state/service-group.js';
+import { haveCopiesFollowed } from './model/copies-follow.js';
 
+type Deps = Pick<PanelDependencies, 'vaults' | 'archives' | 'identity' | 'isTaskRunner' | 'store' | 'clock'>;
 type Vault = Vaults['all'][number];
 
 interface PartId {
@@ -36,25 +39,28 @@ function liveKeysOf({ status }: Vault): readonly VaultKey[] {
   return status?.keys.filter(({ destroyedWallMs }) => destroyedWallMs === null) ?? [];
 }
 
-function fingerprintsOf(...vaults: readonly Vault[]): string {
-  return JSON.stringify(vaults.flatMap(liveKeysOf).map(({ fingerprint }) => fingerprint));
+/** Returns the keys in a vault's present token. */
+function fingerprintsOf(vault: Vault): readonly string[] {
+  return liveKeysOf(vault).flatMap((key) => (key.isInFormerToken === true ? [] : key.fingerprint));
 }
 
-/** Counts the parts in an archive file that a vault cannot decrypt. */
+/** Counts the parts in an archive file that a vault's present token cannot decrypt. */
 function countLacking({ tallies }: ArchiveManifest, vault: Vault): number {
-  return liveKeysOf(vault).reduce(
-    (left, { fingerprint }) => left - (tallies[fingerprint] ?? 0),
+  return fingerprintsOf(vault).reduce(
+    (left, fingerprint) => left - (tallies[fingerprint] ?? 0),
     tallies['parts'] ?? 0,
   );
 }
 
 export class KeyPacketJob {
-  readonly #deps: Pick<PanelDependencies, 'vaults' | 'archives' | 'identity' | 'isTaskRunner'>;
+  readonly #deps: Deps;
   readonly #store: Store;
   /** The first failure of the last run, by vault ID. */
   readonly #problems = new Map<string, string>();
+  /** Since when each vault has lacked no packet. */
+  readonly #completeWallMs = new Map<string, number>();
 
-  constructor(deps: Pick<PanelDependencies, 'vaults' | 'archives' | 'identity' | 'isTaskRunner' | 'store'>) {
+  constructor(deps: Deps) {
     this.#deps = deps;
     this.#store = deps.store.within(TIMEOUT_MS);
   }
@@ -68,7 +74,7 @@ export class KeyPacketJob {
     }));
   }
 
-  /** Counts the parts that each vault cannot decrypt. Omits vaults whose keys are unknown. */
+  /** Counts the parts that each vault's present token cannot decrypt. Omits vaults whose keys are unknown. */
   async backlog(): Promise<readonly { readonly vaultId: string; readonly parts: number }[]> {
     const sql = `SELECT (SELECT COUNT(*) FROM recording_parts)
       - (SELECT COUNT(*) FROM recording_keys WHERE fingerprint IN ${LISTED}) AS parts /* number */`;
@@ -76,7 +82,7 @@ export class KeyPacketJob {
     const files = (await this.#store.port.archive?.list({ series: 'calls' })) ?? [];
     return Promise.all(
       known.map(async (vault) => {
-        const [row] = await this.#store.readReplica([sql, fingerprintsOf(vault)]);
+        const [row] = await this.#store.readReplica([sql, JSON.stringify(fingerprintsOf(vault))]);
         const archived = files.reduce((sum, file) => sum + countLacking(file, vault), 0);
         return { vaultId: vault.id, parts: Math.max(0, row?.parts ?? 0) + archived };
       }),
@@ -87,12 +93,33 @@ export class KeyPacketJob {
     const vaults = await this.#deps.vaults.refresh();
     const backlog = await this.backlog();
     for (const target of vaults) {
-      const sources = vaults.filter((vault) => vault !== target && vault.status?.state === 'unsealed');
+      const hasMoved = target.status?.keys.some(({ isInFormerToken }) => isInFormerToken) === true;
+      const sources = [...(hasMoved ? [target] : []), ...vaults.filter((vault) => vault !== target)].filter(
+        ({ status }) => status?.state === 'unsealed',
+      );
       const isBehind = backlog.some(({ vaultId, parts }) => vaultId === target.id && parts > 0);
       const problem = isBehind && sources.length > 0 ? await this.#fill(target, sources) : undefined;
       if (problem === undefined) this.#problems.delete(target.id);
       else this.#problems.set(target.id, problem);
+      if (isBehind || target.status?.replacedTokens === undefined) this.#completeWallMs.delete(target.id);
+      else await this.#confirmIfUnused(target);
     }
+  }
+
+  /** Tells a vault that lacks no packet when the other nodes and the backup target have the same ones. */
+  async #confirmIfUnused(vault: Vault): Promise<void> {
+    const { archives, clock } = this.#deps;
+    const nowWallMs = clock.wallMs();
+    const sinceWallMs = this.#completeWallMs.get(vault.id) ?? nowWallMs;
+    this.#completeWallMs.set(vault.id, sinceWallMs);
+    const facts = {
+      recorders: (await archives.refresh()).map(({ status }) => status),
+      target: await findProgress(this.#store, 'status'),
+      sinceWallMs,
+      nowWallMs,
+    };
+    if (haveCopiesFollowed(facts))
+      await vault.ask('confirmReplacedUnused', { fingerprints: fingerprintsOf(vault) });
   }
 
   /** Yields the parts that a vault cannot decrypt. An archived one stays among them until its file has been rewritten. */
@@ -102,7 +129,7 @@ export class KeyPacketJob {
       AND NOT EXISTS (SELECT 1 FROM recording_keys WHERE part_id = part.part_id AND +fingerprint IN ${LISTED})
       AND NOT EXISTS (SELECT 1 FROM expired_recordings WHERE call_id = part.call_id)
       ORDER BY part_id LIMIT ?`;
-    const live = fingerprintsOf(target);
+    const live = JSON.stringify(fingerprintsOf(target));
     for (let after: string | undefined = ''; after !== undefined;) {
       const parts: readonly PartId[] = await this.#store.readOnce([sql, after, live, PAGE_SIZE]);
       yield* parts;
@@ -165,7 +192,7 @@ export class KeyPacketJob {
           retentionClass,
           period,
         });
-        if (!liveKeysOf(target).some(({ fingerprint }) => fingerprint === keyPacket.fingerprint))
+        if (!fingerprintsOf(target).includes(keyPacket.fingerprint))
           return `vault ${source.id} has an outdated certificate of vault ${target.id}`;
         await archive.ask('putKeyPacket', { callId, partId, keyPacket });
         await this.#store.writeOnce([planIndexUpdate(partId, keyPacket)]);

@@ -29,6 +29,18 @@ export const messages = {
     en: 'Recording parts that this vault cannot decrypt yet: {count}. Their keys are added from the other vault every 10 minutes.',
     zh: '该密钥库尚有 {count} 个录音片段无法解密，系统每 10 分钟通过另一密钥库补齐其密钥。',
   },
+  'vault.moving': {
+    en: 'Recording parts still to be re-encrypted for the new token: {count}. They can be played meanwhile.',
+    zh: '尚有 {count} 个录音片段等待用新令牌重新加密，期间仍可正常播放。',
+  },
+  'vault.replaced.needed': {
+    en: 'A replaced token is kept. It can be deleted a day after its replacement, once every node and the backup target have all recordings for the present token.',
+    zh: '已替换的令牌仍被保留。替换满一天，且所有节点和备份目标上的录音均可由当前令牌解密后，方可删除。',
+  },
+  'vault.replaced.unused': {
+    en: 'No recording needs the replaced token. Two custodians choose Key vault → Token → Delete replaced tokens at the console.',
+    zh: '已没有录音依赖被替换的令牌。请两名保管人在控制台选择“Key vault → Token → Delete replaced tokens”。',
+  },
   'vault.ageDays': { en: 'Age (days)', zh: '已生成天数' },
   'vault.encryptsUntil': { en: 'Encrypts until', zh: '加密有效期至' },
   'vault.fingerprint': { en: 'Fingerprint', zh: '指纹' },

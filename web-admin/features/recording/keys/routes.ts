@@ -71,11 +71,12 @@ export const routes = {
         problem,
         token: status?.token ?? null,
         hasWeakPin: status?.hasWeakPin === true,
+        replacedTokens: status?.replacedTokens ?? null,
         keys: status?.keys ?? [],
       })),
   }),
   'GET /api/vaults/backlog': route({
-    summary: 'Count the recording parts that each reachable vault cannot decrypt yet',
+    summary: 'Count the recording parts that each reachable vault has yet to get for its present token',
     access: KEY_READER_ROLES,
     response: frozen(Type.Array(Type.Object({ vaultId: Type.String(), parts: Type.Integer() }))),
     handle: ({ keyPackets }) => keyPackets.backlog(),

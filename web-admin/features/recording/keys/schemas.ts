@@ -68,6 +68,9 @@ export const VaultView = Type.Object({
   problem: nullable(Type.String({ description: 'Why the vault is unreachable.' })),
   token: nullable(Type.Object({ label: Type.String(), model: Type.String(), isSoftware: Type.Boolean() })),
   hasWeakPin: Type.Boolean({ description: 'Known once the vault has been unlocked.' }),
+  replacedTokens: nullable(
+    Type.Enum(['needed', 'unused'], { description: 'Null if the vault keeps none, or is locked.' }),
+  ),
   keys: Type.Array(
     Type.Object({
       fingerprint: Type.String(),
@@ -77,6 +80,7 @@ export const VaultView = Type.Object({
       expiresWallMs: Type.Number(),
       destroyableWallMs: Type.Number(),
       destroyedWallMs: nullable(Type.Number()),
+      isInFormerToken: Type.Optional(Type.Boolean()),
     }),
   ),
 });

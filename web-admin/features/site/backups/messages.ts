@@ -40,15 +40,18 @@ export const messages = {
   'backups.keepMonths': { en: 'Monthly backups to keep', zh: '每月备份保留份数' },
   'backups.kit': { en: 'Recovery kit', zh: '恢复包' },
   'backups.kitHelp': {
-    en: 'The kit holds the backup key and the site data key. If the nodes are lost, no backup can be read without it. A security administrator saves it.',
-    zh: '恢复包内含备份密钥和站点数据密钥。节点全部损毁后，没有恢复包将无法读取任何备份。由安全管理员保存。',
+    en: 'The kit holds the backup key, the site data key and the cluster CA. If the nodes are lost, no backup can be read without it. Save it at a node’s console: Key vault → Save the recovery kit.',
+    zh: '恢复包包含备份密钥、站点数据密钥和集群 CA。节点全部损毁后，没有它将无法读取任何备份。请在节点控制台选择“Key vault → Save the recovery kit”保存。',
   },
-  'backups.kitMissing': { en: 'The recovery kit has never been saved.', zh: '恢复包从未保存。' },
+  'backups.kitMissing': {
+    en: 'No complete recovery kit has been saved.',
+    zh: '尚未保存完整的恢复包。',
+  },
   'backups.kitSaved': { en: 'Last saved on {time}.', zh: '最近保存于 {time}。' },
   'backups.saveKit': { en: 'Save the kit', zh: '保存恢复包' },
   'backups.saveKitHelp': {
-    en: 'Keep the file apart from the backups, and the passphrase apart from both. The passphrase cannot be recovered. A kit saved at the console (Key vault → Save the recovery kit, or "wardline backup save-kit") also holds the cluster CA, which new nodes need to verify old recordings.',
-    zh: '请将恢复包与备份分开存放，口令另行保管。口令无法找回。在控制台（Key vault → Save the recovery kit，或 wardline backup save-kit 命令）保存的恢复包还包含集群 CA，新节点需要用它校验原有录音。',
+    en: 'A kit from the panel restores the database, but lacks the cluster CA, without which new nodes play no old recording. It therefore does not count as saved. Keep the file apart from the backups, and the passphrase apart from both. The passphrase cannot be recovered.',
+    zh: '在管理面板保存的恢复包可用于恢复数据库，但不含集群 CA，新节点无法播放原有录音，因此不算作已保存。请将恢复包与备份分开存放，口令另行保管。口令无法找回。',
   },
   'backups.importKit': { en: 'Import a kit', zh: '导入恢复包' },
   'backups.importKitHelp': {
@@ -208,8 +211,8 @@ export const messages = {
     zh: '尚未保存包含当前密钥的恢复包',
   },
   'alarm.recoveryKitMissing.next': {
-    en: 'Ask a security administrator to save it under Site → Backups. Without it, the backups cannot be restored onto new nodes.',
-    zh: '请安全管理员在“站点 → 备份与恢复”页保存恢复包，否则备份无法恢复到新节点。',
+    en: 'At a node’s console, choose Key vault → Save the recovery kit. Without it, the backups and recordings cannot be restored onto new nodes.',
+    zh: '请在节点控制台选择“Key vault → Save the recovery kit”，否则备份和录音无法恢复到新节点。',
   },
 
   'backups.askDownload': { en: 'Request download', zh: '申请下载' },
@@ -300,7 +303,7 @@ export const messages = {
   'backupTarget.newest': { en: 'Newest backup', zh: '最新备份' },
   'backupTarget.trial': { en: 'Last trial restore', zh: '最近试恢复' },
   'backupTarget.free': { en: 'Free space', zh: '剩余空间' },
-  'backupTarget.scrub': { en: 'Monthly scrub', zh: '每月全量校验' },
+  'backupTarget.scrub': { en: 'Scrub', zh: '全量校验' },
   'backupTarget.scrubbing': { en: 'Running', zh: '进行中' },
   'backupTarget.intact': { en: '{count} intact', zh: '{count} 项完好' },
   'backupTarget.damaged': {

@@ -351,7 +351,6 @@ export const routes = {
         const files = await services.keyring.readKitFiles();
         const encrypted = await encryptKit(files, passphrase);
         audit('recoveryKitSaved');
-        await services.keyring.markKitSaved(Object.keys(files));
         return encrypted;
       });
       return reply.type('application/octet-stream').send(Buffer.from(kit));

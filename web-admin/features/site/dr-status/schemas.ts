@@ -15,7 +15,7 @@ const ReplicaCheckView = frozen(
       Type.Object({
         name: Type.String(),
         digests: Type.Record(Type.String(), Type.String(), {
-          description: 'Empty. Release 1.3.0 requires the field.',
+          description: 'Empty. The previous release requires the field.',
         }),
       }),
     ),

@@ -18,6 +18,10 @@ export const messages = {
   'membership.kind.dr': { en: 'DR node', zh: '灾备节点' },
   'membership.kind.witness': { en: 'Witness', zh: '仲裁节点' },
   'membership.kind.vault': { en: 'Vault host at the hospital', zh: '院内密钥库主机' },
+  'membership.vaultMoveHint': {
+    en: 'If this location’s vault has keys, they move to the new host. Nothing plays through that vault until two custodians have entered its recovery code and PIN there, so have them present. Recording continues.',
+    zh: '如本站点的密钥库已有密钥，密钥将迁往新主机。在两名保管人于新主机上输入恢复码和 PIN 之前，无法通过该密钥库播放录音，请安排保管人到场。录音不受影响。',
+  },
   'membership.kind.drVault': { en: 'Vault host at the DR site', zh: '灾备站点密钥库主机' },
   'membership.kind.replacement': { en: 'Replacement for a dead machine', zh: '更换故障主机' },
   'membership.hostId': { en: 'Name, such as b', zh: '名称（如 b）' },

@@ -26,7 +26,7 @@ import { checkCopies, collectionsOf, findOnlyCopies, findUncopiedFiles } from '.
 import { listRestartable, removePlan } from './remove-plan.js';
 import { MembershipView, OnlyCopy } from './schemas.js';
 import { assertMayChangeHere } from './site-change.js';
-import { listVaultSteps, offerToEmptyVaults } from './vault-recovery.js';
+import { checkVaultMove, listVaultSteps, offerToEmptyVaults } from './vault-recovery.js';
 
 const KIND = 'admit';
 const REMOVAL_KIND = 'removeHost';
@@ -35,19 +35,18 @@ const SHOWN_MS = 3_600_000;
 const node = SiteNodeSchema.properties;
 const params = Type.Object({ invitationId: text(64, hints.tokenId.en) });
 
-/** Refuses the changes that the site config allows, but that would lose keys or the store. */
+/** Whether a new machine of this kind takes over the keys of a vault. Refuses if it could not. */
+async function decideTakesKeys(parts: Parts, kind: InvitationStatus['kind']): Promise<boolean> {
+  return (kind === 'vault' || kind === 'drVault') && checkVaultMove(parts, kind === 'vault' ? 'site' : 'dr');
+}
+
+/** Refuses the changes that the site config allows, but that would lose the store. */
 async function assertHarmless(
-  { vaults, commands, live }: Parts,
+  { commands, live }: Parts,
   kind: InvitationStatus['kind'],
   newHostId: string,
 ): Promise<void> {
   assertMayChangeHere(live.siteSnapshot());
-  if (kind === 'vault' || kind === 'drVault') {
-    const location = kind === 'vault' ? 'site' : 'dr';
-    const current = (await vaults.refresh()).find((one) => one.location === location);
-    if (current !== undefined && current.status?.state !== 'uninitialised')
-      throw membershipErrors.JOIN_VAULT_HAS_KEYS({ hostId: current.hostId });
-  }
   if (kind === 'replacement') await commands.ask('node', 'checkStoreLoss', { hostId: newHostId });
   if (kind !== 'dr') return;
   // With a second DR node, the phase would come from the store's lease, which knows nothing of this promotion.
@@ -149,7 +148,7 @@ export const routes = {
     }),
     async handle({ parts, host, body, audit }) {
       await assertHarmless(parts, body.kind, body.hostId);
-      const created = await host('invite', body);
+      const created = await host('invite', { ...body, takesKeys: await decideTakesKeys(parts, body.kind) });
       audit('joinTokenCreated', body.hostId, {
         joinId: created.invitationId,
         joinKind: body.kind,
@@ -184,7 +183,11 @@ export const routes = {
       const { hosts, invitations } = await host('membership');
       const invitation = invitations.find(({ invitationId }) => invitationId === params.invitationId);
       if (invitation?.words !== body.words) throw membershipErrors.JOIN_NOT_WAITING();
-      if (invitation.state === 'waiting') await assertHarmless(parts, invitation.kind, invitation.host.id);
+      if (invitation.state === 'waiting') {
+        await assertHarmless(parts, invitation.kind, invitation.host.id);
+        if ((await decideTakesKeys(parts, invitation.kind)) && invitation.takesKeys !== true)
+          throw membershipErrors.JOIN_VAULT_HAS_KEYS();
+      }
       const isRevoking = invitation.state === 'waiting' && invitation.kind === 'replacement';
       const loss = isRevoking ? await checkCopies(parts, invitation.host.id, false, body.acceptsLoss) : {};
       const others = hosts

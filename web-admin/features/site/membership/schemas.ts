@@ -32,6 +32,7 @@ export const MembershipView = Type.Object({
       state: Type.Enum(['issued', 'waiting', 'admitted', 'released']),
       expiresWallMs: Type.Number(),
       words: Type.String({ description: 'The verification words; empty until the machine has connected.' }),
+      takesKeys: Type.Optional(Type.Boolean({ description: 'The vault host takes over existing keys.' })),
     }),
   ),
   vaultSteps: Type.Array(

@@ -5,6 +5,7 @@
 import { waitAtMost } from '#cluster/base/clock.js';
 import { offerExports, readExports, type StoredExport } from '#ops/backup/target/key-objects.js';
 import { findSetting, openTarget } from '#ops/backup/target/target-setting.js';
+import { membershipErrors } from '#ops/membership/errors.js';
 import type { Parts } from './feature.js';
 import type { MembershipView } from './schemas.js';
 
@@ -33,6 +34,23 @@ export async function offerToEmptyVaults(parts: Parts): Promise<void> {
   for (const vault of parts.vaults.all)
     if (vault.status?.state === 'uninitialised' && vault.status.hasOfferedExport === false)
       await offerExports(vault, await findExports(parts, vault.id));
+}
+
+/**
+ * Checks that a new vault host could restore a location's vault as it is now.
+ * @returns Whether that vault has keys.
+ * @throws JOIN_VAULT_NOT_READY, JOIN_VAULT_NOT_BACKED_UP
+ */
+export async function checkVaultMove(parts: Parts, location: string): Promise<boolean> {
+  const vault = (await parts.vaults.refresh()).find((one) => one.location === location);
+  if (vault === undefined || vault.status?.state === 'uninitialised') return false;
+  const { id, hostId, status, ask } = vault;
+  if (status?.state !== 'unsealed' || status.replacedTokens !== undefined)
+    throw membershipErrors.JOIN_VAULT_NOT_READY({ hostId });
+  const present = await ask('exportKeys').catch(() => undefined);
+  if (!(await findExports(parts, id)).some(({ sealed }) => sealed === present?.sealed))
+    throw membershipErrors.JOIN_VAULT_NOT_BACKED_UP({ hostId });
+  return true;
 }
 
 /** Lists the vaults that wait for their custodians. Never rejects. */

@@ -11,6 +11,7 @@ import { configHints } from '#cluster/schema/hints.js';
 import { AgentSchema } from '#cluster/schema/telephony.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { panelErrors } from '#web-admin/errors.js';
+import { findEditedRevision } from '#web-admin/http/edited-revision.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { findOwnSeat, isAtSeat, isOccupiedByOther } from '#web-admin/site-state/model/own-seat.js';
@@ -30,8 +31,8 @@ const skillIds = Type.Array(text(64, hints.skill.en), {
   uniqueItems: true,
   description: hints.skillIdList.en,
 });
-/** The revision that the client last saw. Without it, the change is applied unconditionally. */
-const revision = Type.Optional(text(64, requestHints.optionalRevision.en));
+/** The revision that the client last saw. Only a new entry needs none (`findEditedRevision`). */
+const revision = Type.Optional(text(64, requestHints.revision.en));
 const agentParams = Type.Object(
   {
     agentId: Type.String({ pattern: '^\\d{1,16}$', description: hints.loginDigits.en }),
@@ -128,7 +129,7 @@ export const routes = {
       },
       strict,
     ),
-    async handle({ parts, live, account, session, params, body }) {
+    async handle({ parts, live, account, session, params, body, request }) {
       const known = live.directory.agents.find(({ id }) => id === params.agentId);
       const { pin, isNew = false, revision, seatId = known?.seatId ?? '', ...agent } = body;
       if (isNew && known !== undefined)
@@ -139,7 +140,8 @@ export const routes = {
         agent: { id: params.agentId, ...agent, ...(seatId !== '' && { seatId }) },
       };
       const withPin = pin === undefined ? command : { ...command, pin };
-      await changeStaff(parts, session, { ...withPin, ...seenOf(revision ?? checked) }, [
+      const edited = known === undefined ? revision : findEditedRevision(request, revision);
+      await changeStaff(parts, session, { ...withPin, ...seenOf(edited ?? checked) }, [
         'agentChanged',
         params.agentId,
       ]);
@@ -171,9 +173,10 @@ export const routes = {
       },
       strict,
     ),
-    async handle({ parts, session, params: { seatId: id }, body }) {
+    async handle({ parts, session, params: { seatId: id }, body, request }) {
       const { revision, ...duties } = body;
-      const command: StaffChangeRequest = { kind: 'putSeat', seat: { id, ...duties }, ...seenOf(revision) };
+      const seen = findEditedRevision(request, revision);
+      const command: StaffChangeRequest = { kind: 'putSeat', seat: { id, ...duties }, ...seenOf(seen) };
       await changeStaff(parts, session, command, ['seatChanged', id]);
     },
   }),

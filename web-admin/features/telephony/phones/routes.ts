@@ -14,6 +14,7 @@ import {
 } from '#cluster/schema/devices.js';
 import { flag } from '#cluster/schema/fields.js';
 import { configHints } from '#cluster/schema/hints.js';
+import { findEditedRevision } from '#web-admin/http/edited-revision.js';
 import { CONFIG_BYTES_MAX } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { version, VersionView } from '../../platform/config-versions/schemas.js';
@@ -42,8 +43,8 @@ import { DeviceStatuses } from './status-schemas.js';
 import { watchUndoneChanges } from './undone-change.js';
 
 const trunkParams = Type.Object({ id: text(64, requestHints.trunk.en) }, strict);
-/** The revision that the client last saw. Without it, the change is applied unconditionally. */
-const revision = Type.Optional(text(64, requestHints.optionalRevision.en));
+/** The revision that the client last saw. Only a new entry needs none (`findEditedRevision`). */
+const revision = Type.Optional(text(64, requestHints.revision.en));
 const AppliedPhone = frozen(Type.Object({ ...applied, ...credentials }));
 
 const MediaAdmission = Type.Object({
@@ -159,7 +160,8 @@ export const routes = {
     access: OPERATOR_ROLES,
     body: Type.Object({ ...DeviceOptionsSchema.properties, revision }, strict),
     response: Applied,
-    async handle({ parts, commands, session, body: { revision: seen, ...options } }) {
+    async handle({ parts, commands, session, request, body: { revision, ...options } }) {
+      const seen = findEditedRevision(request, revision);
       const { options: before } = await commands.ask('calls', 'devices', {});
       return change(
         parts,
@@ -188,8 +190,13 @@ export const routes = {
       strict,
     ),
     response: Applied,
-    handle: ({ parts, session, params: { id }, body: { revision: seen, ...phone } }) =>
-      change(parts, session, { kind: 'changePhone', id, phone, seen }, ['phoneChanged', id]),
+    handle: ({ parts, session, request, params: { id }, body: { revision, ...phone } }) =>
+      change(
+        parts,
+        session,
+        { kind: 'changePhone', id, phone, seen: findEditedRevision(request, revision) },
+        ['phoneChanged', id],
+      ),
   }),
   'DELETE /api/phones/:id': route({
     summary: 'Delete a phone; a call in progress continues',
@@ -309,8 +316,13 @@ export const routes = {
     body: Type.Object({ ...Type.Omit(TrunkInputSchema, ['id']).properties, revision }, strict),
     bodyBytesMax: CONFIG_BYTES_MAX,
     response: Applied,
-    handle: ({ parts, session, params: { id }, body: { revision: seen, ...trunk } }) =>
-      change(parts, session, { kind: 'changeTrunk', id, trunk, seen }, ['trunkChanged', id]),
+    handle: ({ parts, session, request, params: { id }, body: { revision, ...trunk } }) =>
+      change(
+        parts,
+        session,
+        { kind: 'changeTrunk', id, trunk, seen: findEditedRevision(request, revision) },
+        ['trunkChanged', id],
+      ),
   }),
   'DELETE /api/trunks/:id': route({
     summary: 'Delete a trunk that nothing refers to; calls in progress continue',

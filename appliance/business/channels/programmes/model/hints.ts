@@ -25,6 +25,10 @@ export const programmeHints = defineHints('followUp', {
     en: 'Give the revision of the plan that you have seen, or 0 for a new plan.',
     zh: '请提供所查看方案的修订号；新方案填 0。',
   },
+  staleTranslation: {
+    en: 'The Chinese question has changed. Reword the English one too, clear it, or mark the change as a spelling correction.',
+    zh: '中文题目已修改。请同时修改或清空英文题目；如只是更正错别字，请在“仅更正错别字的题目”中选择该题。',
+  },
   publicUrl: {
     en: 'Enter the address that patients open, such as https://chat.hospital.example.',
     zh: '请填写患者访问的地址，如 https://chat.hospital.example。',

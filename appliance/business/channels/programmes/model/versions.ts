@@ -50,6 +50,18 @@ export function continueSeries(inForce: Version, draft: Questionnaire, correctio
   };
 }
 
+/** Returns the index of the first question whose Chinese text is reworded while its English one still asks the old thing, or -1. */
+export function findStaleTranslation(
+  inForce: Version,
+  draft: Questionnaire,
+  corrections: readonly string[],
+): number {
+  return draft.questions.findIndex(({ id, texts: { zh, en = '' } }) => {
+    const before = findIn(inForce, id)?.texts;
+    return en !== '' && before?.en === en && before.zh !== zh && !corrections.includes(id);
+  });
+}
+
 const judge = ({ next }: Effect, { score, level }: Effect): Effect => ({
   score,
   level,

@@ -3,7 +3,7 @@ import type { Report } from '#cluster/contracts/patient.js';
 import { openGenuine } from '#cluster/store/data-key-port.js';
 import { listReleaseWeakenings } from '#cluster/rules/identity/weaker-checks.js';
 import type { DataContext } from '../../../base/context.js';
-import { defineSettings, withOwnVersion } from '../../../base/settings.js';
+import { defineSettings } from '../../../base/settings.js';
 import { decryptFields } from '../../patient-index/index-rows.js';
 import { accessHints } from '../model/hints.js';
 import { decideRelease, isReady, releasesAny } from '../model/report-release.js';
@@ -27,7 +27,6 @@ export const { readLatest: readReportRelease, save: saveReportRelease } = define
       ? [{ path: 'publicUrl', problem: 'is missing or invalid', fix: accessHints.reportUrl.en }]
       : [],
   listWeakenings: listReleaseWeakenings,
-  toStored: withOwnVersion,
 });
 
 /** Counts the latest finished reports by examination and verdict. It names no patient, date or finding. */

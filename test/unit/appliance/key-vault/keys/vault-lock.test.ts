@@ -19,8 +19,9 @@ function open() {
       device.isLoggedIn = false;
     },
   };
-  const keyring = { isOwnToken: () => device.isOwn, reconcile: () => undefined };
-  const lock = new VaultLock({ token, keyring, journal } as never);
+  const keyring = { isOwnToken: () => device.isOwn, reconcile: () => undefined, formerKeys: [] };
+  const formerToken = { token: { disconnect: () => undefined } };
+  const lock = new VaultLock({ token, formerToken, keyring, journal } as never);
   journal.append({ type: 'initialised', custodians: ['li', 'wang'] });
   return { lock, journal, device };
 }

@@ -72,6 +72,7 @@ function Vault({ vault, missingParts, done }: VaultProps): ReactNode {
   const { isBusy, notice, send } = useSubmission();
   const { vaultId, state, token, keys } = vault;
   const isReady = state === 'unsealed';
+  const isMoving = keys.some((key) => key.isInFormerToken === true && key.destroyedWallMs === null);
   const certificates = ([...CLASSES, 'signing', 'destruction'] as const).map((kind) => ({
     key: kind,
     label: t(`vaultCertificate.${kind}`),
@@ -139,9 +140,14 @@ function Vault({ vault, missingParts, done }: VaultProps): ReactNode {
           <span className="hint">{token.isSoftware ? t('vault.softwareHelp') : ''}</span>
         </p>
       )}
+      {vault.replacedTokens === null ? null : (
+        <Notice type="info" title={t(`vault.replaced.${vault.replacedTokens}`)} />
+      )}
       {missingParts === undefined ? null : (
-        <p className={missingParts === 0 ? 'hint' : 'bad-text'}>
-          {missingParts === 0 ? t('vault.noBacklog') : t('vault.backlog', { count: missingParts })}
+        <p className={missingParts === 0 || isMoving ? 'hint' : 'bad-text'}>
+          {missingParts === 0
+            ? t('vault.noBacklog')
+            : t(isMoving ? 'vault.moving' : 'vault.backlog', { count: missingParts })}
         </p>
       )}
       {keys.length === 0 ? null : <KeyTable keys={keys} />}

@@ -78,7 +78,7 @@ function Details({
         ? t('backupTarget.notYet')
         : `${scrub.endedWallMs === null ? t('backupTarget.scrubbing') : dateTime(scrub.endedWallMs)} · ${t('backupTarget.intact', { count: scrub.intact })}`,
   };
-  const folderFacts = location.kind === 's3' ? [] : (['free', 'scrub'] as const);
+  const storageFacts = location.kind === 's3' ? (['scrub'] as const) : (['free', 'scrub'] as const);
   const stateOf = ({ pending, pendingBytes }: Coverage): ReactNode =>
     pending === 0 ? (
       <Tag color="success">{t('backupTarget.copied')}</Tag>
@@ -106,7 +106,7 @@ function Details({
       {history !== null && <HistoryProgress history={history} />}
       <FactList
         column={2}
-        items={(['where', 'lock', 'newest', 'trial', ...folderFacts] as const).map((key) => ({
+        items={(['where', 'lock', 'newest', 'trial', ...storageFacts] as const).map((key) => ({
           key,
           label: t(`backupTarget.${key}`),
           children: facts[key],

@@ -84,6 +84,7 @@ export function InviteForm(props: {
         name="kind"
         label={t('membership.kind')}
         options={codeOptions(t, 'membership.kind', kinds)}
+        extra={kind === 'vault' || kind === 'drVault' ? t('membership.vaultMoveHint') : undefined}
       />
       {kind === 'replacement' ? (
         <Field

@@ -34,7 +34,7 @@ export function useBulkActions(): readonly BulkAction<Phone>[] {
             departments,
             skills: [...skills],
             takesEmergencies,
-            ...(seat && { revision: seat.revision }),
+            revision: seat?.revision ?? '*',
           },
         });
       },

@@ -238,7 +238,6 @@ export function TrunkForm(props: {
         'allowedSources'
       >),
       callerId: deriveCallerId(values, numberPlan) ?? '',
-      // Release 1.3 refuses a trunk with this field.
       ...(isWardsOnly === true && { isWardsOnly }),
     };
     await saving(

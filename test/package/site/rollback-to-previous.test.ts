@@ -1,14 +1,17 @@
-/** An upgrade from the real release 1.3 that is aborted while the pair runs both releases. */
-import { startRelease13Site, type Release13Site } from '#test/support/containers/release-1.3-site.js';
+/** An upgrade from the real release 1.4 that is aborted while the pair runs both releases. */
+import {
+  startPreviousReleaseSite,
+  type PreviousReleaseSite,
+} from '#test/support/containers/previous-release-site.js';
 import { assertConnected, callEmergency } from '#test/support/containers/telephones.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
-spec('a rollback to 1.3', { deadlineMs: 480_000 }, (it, before) => {
-  let site: Release13Site;
+spec('a rollback to 1.4', { deadlineMs: 480_000 }, (it, before) => {
+  let site: PreviousReleaseSite;
 
   before({ deadlineMs: 1_200_000 }, async (t) => {
-    site = await startRelease13Site(t, 3);
+    site = await startPreviousReleaseSite(t, 3);
   });
 
   it('keeps an emergency call connected, locks nobody out and stops no campaign', async () => {

@@ -1,4 +1,4 @@
-/** A pair, with or without a DR node, that release 1.3 has installed, with accounts made through its API, and what must hold after an upgrade. */
+/** A pair, with or without a DR node, that release 1.4 has installed, with accounts made through its API, and what must hold after an upgrade. */
 import { totpCode, totpStepOf } from '../panel/totp-code.js';
 import { assert, type TestContext } from '../spec.js';
 import { clock, ContainerSite, type BuiltPackage } from './container-site.js';
@@ -56,10 +56,10 @@ async function addPeople(site: ContainerSite, printed: string): Promise<readonly
   return people;
 }
 
-export async function startRelease13Site(t: TestContext, agents: number, { hasDrNode = false } = {}) {
+export async function startPreviousReleaseSite(t: TestContext, agents: number, { hasDrNode = false } = {}) {
   const site = await ContainerSite.start();
   t.defer(() => site.stop());
-  const old = await site.buildPackage('1.3');
+  const old = await site.buildPackage('1.4');
   const farm = await startCarrier(site);
   t.defer(() => farm.stop());
   const [a, b, current, d] = await Promise.all([
@@ -151,4 +151,4 @@ export async function startRelease13Site(t: TestContext, agents: number, { hasDr
   };
 }
 
-export type Release13Site = Awaited<ReturnType<typeof startRelease13Site>>;
+export type PreviousReleaseSite = Awaited<ReturnType<typeof startPreviousReleaseSite>>;

@@ -1,8 +1,11 @@
-/** The real release 1.3 upgrades a pair and a DR node in Debian containers to this checkout, during calls and other work. */
+/** The real release 1.4 upgrades a pair and a DR node in Debian containers to this checkout, during calls and other work. */
 import { clock } from '#test/support/containers/container-site.js';
 import type { Container } from '#test/support/containers/container.js';
 import { HeldCalls } from '#test/support/containers/held-calls.js';
-import { startRelease13Site, type Release13Site } from '#test/support/containers/release-1.3-site.js';
+import {
+  startPreviousReleaseSite,
+  type PreviousReleaseSite,
+} from '#test/support/containers/previous-release-site.js';
 import { assertConnected, callEmergency, callReception } from '#test/support/containers/telephones.js';
 import { WrittenRecords, type Writers } from '#test/support/containers/written-records.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -13,8 +16,8 @@ const PAUSE_MS = 2000;
 const ADDRESSES = ['10.77.0.1', '10.77.0.2'];
 const SERVICE_ADDRESSES = ['10.77.0.11', '10.77.0.12'];
 
-spec('an upgrade from 1.3', { deadlineMs: 720_000 }, (it, before) => {
-  let site: Release13Site;
+spec('an upgrade from 1.4', { deadlineMs: 720_000 }, (it, before) => {
+  let site: PreviousReleaseSite;
   let calls: HeldCalls;
   let records: WrittenRecords;
   /** For each node. */
@@ -41,7 +44,7 @@ spec('an upgrade from 1.3', { deadlineMs: 720_000 }, (it, before) => {
   }
 
   before({ deadlineMs: 1_200_000 }, async (t) => {
-    site = await startRelease13Site(t, HELD_CALLS + 4, { hasDrNode: true });
+    site = await startPreviousReleaseSite(t, HELD_CALLS + 4, { hasDrNode: true });
     const { farm, operator, phones, sessionOf } = site;
     panels = await Promise.all(
       ADDRESSES.map(async (address) => ({
@@ -88,7 +91,7 @@ spec('an upgrade from 1.3', { deadlineMs: 720_000 }, (it, before) => {
     );
   });
 
-  it('loses no ticket, legal hold, audit entry or CDR, also of those that 1.3 wrote beside the new release', async () => {
+  it('loses no ticket, legal hold, audit entry or CDR, also of those that 1.4 wrote beside the new release', async () => {
     assert.ok(roundsBetweenReleases > 0);
     for (const writers of panels) await records.assertKept(writers);
   });
