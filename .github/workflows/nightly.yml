@@ -26,6 +26,8 @@ jobs:
           - npm run test:long -- test/package/site/
           - npm run test:long -- test/package/image/
           - npm run test:long -- test/package/tooling/
+          # A production build runs the qualification, the contract tests and the stories with the makers' rqlited.
+          - openssl genpkey -algorithm ed25519 -out /tmp/key.pem && npm run package -- --production --sign /tmp/key.pem
           - npm run test:interop
           - npm run test:mutation
           - npm run soak -- hospital --quick

@@ -1,6 +1,6 @@
 /** The appointment desk (docs/agent/appointments.md). The panel checks the contact and the caller's identity first. */
 import { method, type Done } from '../base/contract.js';
-import { boolean, integer, oneOf, optional, text } from '../base/params.js';
+import { boolean, integer, object, oneOf, optional, text } from '../base/params.js';
 import type { Referenced } from './business.js';
 import type { Appointment, HisDepartment, Slot, Whereabouts } from './patient.js';
 
@@ -158,6 +158,8 @@ export const DESK_CONTRACT = {
     appointmentRef: optional(text(64)),
     /** The agent has found out and told the campus. A slot that states none needs this. */
     isCampusChecked: optional(boolean),
+    /** The account of the agent, which the HIS is told. */
+    author: optional(object({ name: text(100), displayName: text(100) })),
   }).returns<ChangeResult>(),
   /**
    * Gives up an open change, so that another can be made.

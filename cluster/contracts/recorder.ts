@@ -225,7 +225,7 @@ export interface RecorderStatus {
 export const keyPacket = object({ vaultId: text(8), fingerprint: text(64), packet: text(2048) });
 
 const s3Settings = object({
-  /** Such as `https://s3.hospital.example:9000`. The bucket is addressed by path. */
+  /** Such as `https://s3.hospital.example:9000`. */
   endpoint: text(300),
   region: text(64),
   bucket: text(63),

@@ -114,7 +114,7 @@ export class MemberKeeper {
 
   /**
    * If the leader misses that the first entries after a snapshot have arrived, it sends that snapshot again and again
-   * (measured with 8.26.8). A learner without a log may be in the middle of a long transfer.
+   * (measured with the test build). A learner without a log may be in the middle of a long transfer.
    */
   async #isStalled(own: RaftStatus | undefined): Promise<boolean> {
     const { leaderId = '', lastLogIndex: index = 0 } = own ?? {};
@@ -138,7 +138,7 @@ export class MemberKeeper {
     // A promoted node would start without joining, and so without a vote.
     if (!isAdmitted || own.leaderId === '' || file.state.storeMode === 'sole') return;
     // The other nodes remove the replaced member only while they see a learner. If it still has the voter's address,
-    // rqlited drops the learner and then refuses its join, and the replica has to be rebuilt (measured with 8.26.8).
+    // rqlited drops the learner and then refuses its join, and the replica has to be rebuilt (measured with the test build).
     if (findSuperseded(await this.#readStatus(own.leaderId), own, raftPort) !== undefined) return;
     const result = await compare({ leader: storeOf(own.leaderId), replica: storeOf(nodeId), clock });
     if (result.outcome === 'lagging') return;

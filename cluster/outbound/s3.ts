@@ -1,4 +1,4 @@
-/** Signed requests to an S3 bucket, which is addressed by path. This is the only file that imports aws4fetch. */
+/** Signed requests to an S3 bucket. This is the only file that imports aws4fetch. */
 import type { IncomingMessage } from 'node:http';
 import { AwsV4Signer } from 'aws4fetch';
 import type { Connector } from './connector.js';
@@ -46,6 +46,21 @@ export function s3ErrorCodeOf({ body }: S3Response): string {
 }
 
 /**
+ * Aliyun OSS ("Compatibility with Amazon S3") and Tencent COS (document 436/102489) refuse a bucket in the path. A hospital's
+ * own server seldom has the wildcard name and certificate that a bucket in the host name needs.
+ */
+const VIRTUAL_HOSTS = /\.(?:aliyuncs|myqcloud)\.com$/;
+
+function locate(endpoint: string, bucket: string, key: string): URL {
+  const url = new URL(`/${key}`, endpoint);
+  if (!VIRTUAL_HOSTS.test(url.hostname)) return new URL(key === '' ? `/${bucket}` : `/${bucket}/${key}`, url);
+  // Their consoles also show the address with the bucket.
+  if (!/^[^.]+\.(?:oss-|cos\.)/.test(url.hostname) || !url.hostname.startsWith(`${bucket}.`))
+    url.hostname = `${bucket}.${url.hostname}`;
+  return url;
+}
+
+/**
  * @param read Gets the response, whatever its status.
  * @throws HttpError
  */
@@ -55,7 +70,7 @@ export async function sendS3<Result>(
   { method, key, query = {}, headers = {}, body, idleTimeoutMs }: S3Request,
   read: (response: IncomingMessage) => Promise<Result>,
 ): Promise<Result> {
-  const url = new URL(key === '' ? `/${bucket}` : `/${bucket}/${key}`, endpoint);
+  const url = locate(endpoint, bucket, key);
   url.search = new URLSearchParams(query).toString();
   const signer = new AwsV4Signer({
     method,

@@ -100,6 +100,10 @@ const GatewaySchema = Type.Object(
     /** Aliyun's queues for SmsUp and SmsReport. */
     replyQueue: queueName,
     receiptQueue: queueName,
+    /** Aliyun and Tencent Cloud: the characters of one variable, if the account has another limit than a new one. */
+    valueLengthMax: Type.Optional(
+      Type.Integer({ minimum: 1, maximum: 500, description: requestHints.upTo500.en }),
+    ),
     /** Tencent Cloud only. */
     appId: ascii(20, configHints.smsAppId.en),
     region: ascii(30, configHints.smsRegion.en),

@@ -235,7 +235,7 @@ export class RqliteClient implements StorePort {
 
   /**
    * Extracts the results, requiring exactly one per statement. rqlite reports a request-level failure (leader lost or
-   * unreachable) with status 200, an error and an empty list (measured with 8.26.8 by killing the leader under load);
+   * unreachable) with status 200, an error and an empty list (measured with the test build by killing the leader under load);
    * the outcome is then unknown. Only an error inside a result concerns its statement.
    */
   #resultsOf(body: unknown, statements: readonly Statement[]): readonly Fields[] {
@@ -354,7 +354,9 @@ export class RqliteClient implements StorePort {
   #explain(error: unknown): Error {
     const response = fieldsOf(fieldsOf(error)['response']);
     const text = textOf(response['data']);
-    if (response['status'] === 503 && /leader/i.test(text)) return this.#noLeader(new Error(text));
+    // From 8.40 on, rqlited answers 500 when it cannot forward a request to the leader (http/service.go of v8.43.4).
+    const hasNoLeader = response['status'] === 503 ? /leader/i : /^leader address: leader not found/;
+    if (hasNoLeader.test(text)) return this.#noLeader(new Error(text));
     if (response['status'] === 401)
       return this.#unavailable(
         'the password or the permission was refused; issue the files of all nodes from one CA with "wardline ca issue"',

@@ -50,14 +50,27 @@ export async function isErasureDue(site: Site, node: NodeConfig): Promise<boolea
   return fingerprint !== null && hasTakenOver(await askSuccessor(site, node), fingerprint);
 }
 
-/** Call it after the node's vault service has stopped. */
-export async function eraseMovedVault(site: Site, node: NodeConfig, clock: Clock): Promise<void> {
-  const { folder } = vaultFiles(node);
+/** @returns The fingerprint of the key that the successor still lacks, or null if no key is left in the folder. */
+export async function eraseIfTakenOver(
+  folder: string,
+  readSuccessor: () => Promise<VaultStatus | undefined>,
+  clock: Clock,
+): Promise<string | null> {
+  if (!existsSync(`${folder}/journal.jsonl`)) return null;
   const inFolder = (script: string): Promise<string> =>
     runAsOwner(folder, ['sh', '-ec', `cd "$0"; ${script}`, folder], { clock });
-  const isLeft = findVault(site, node.nodeId) === undefined && existsSync(`${folder}/journal.jsonl`);
-  const fingerprint = (isLeft && (await inFolder(PRINT_NEWEST_KEY)).trim()) || null;
-  const isDue = fingerprint !== null && hasTakenOver(await askSuccessor(site, node), fingerprint);
-  if (isDue) await inFolder(ERASE);
-  await awaitedKeyFile(node).write(isDue ? null : fingerprint);
+  const fingerprint = (await inFolder(PRINT_NEWEST_KEY)).trim();
+  if (fingerprint === '') return null;
+  if (!hasTakenOver(await readSuccessor(), fingerprint)) return fingerprint;
+  await inFolder(ERASE);
+  return null;
+}
+
+/** Call it after the node's vault service has stopped. */
+export async function eraseMovedVault(site: Site, node: NodeConfig, clock: Clock): Promise<void> {
+  const awaited =
+    findVault(site, node.nodeId) === undefined
+      ? await eraseIfTakenOver(vaultFiles(node).folder, () => askSuccessor(site, node), clock)
+      : null;
+  await awaitedKeyFile(node).write(awaited);
 }

@@ -15,8 +15,8 @@ import type { Target, TargetObject } from '#ops/backup/target/target-port.js';
 import { getTarget, saveLocation } from '#ops/backup/target/target-setting.js';
 import { runPlan } from '#test/support/backup/backup-node.js';
 import { TargetSite } from '#test/support/backup/target-site.js';
-import { S3_KEYS, SeaweedFs } from '#test/support/interop/seaweedfs.js';
-import { connector } from '#test/support/loopback-connector.js';
+import { S3_KEYS, SeaweedFs, VIRTUAL_DOMAIN } from '#test/support/interop/seaweedfs.js';
+import { connector, everyNameConnector } from '#test/support/loopback-connector.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { waitFor } from '#test/support/wait.js';
 
@@ -42,6 +42,22 @@ spec('a backup target in S3', { deadlineMs: 120_000 }, (it, before) => {
       `${bucket}/${site.services.host.siteId}/${folder}/${name}`;
     return { location, site, pathOf, target: await getTarget(site.services) };
   }
+
+  it('writes, lists and reads a bucket that is named in the host, as Aliyun and Tencent Cloud require', async () => {
+    await server.createBucket('hosted');
+    const endpoint = server.endpoint.replace('127.0.0.1', VIRTUAL_DOMAIN);
+    const access = { ...S3_KEYS, endpoint, bucket: 'hosted' };
+    const target = new S3Target({
+      access,
+      siteId: 'site',
+      connector: everyNameConnector,
+      clock: new RealClock(),
+    });
+    await target.write('files', 'one', Buffer.from('content'));
+    const [object] = await listAll(target, 'files');
+    assert.is(String(await target.read(object!)), 'content');
+    assert.is(await (await server.request('GET', 'hosted/site/files/one')).text(), 'content');
+  });
 
   it('rebuilds a site although an attacker with the access key has overwritten and deleted everything', async (t) => {
     const { location, site, pathOf, target } = await open(t, 'attacked');

@@ -120,9 +120,14 @@ interface AliyunSdk {
   };
 }
 
-function signAsAliyun({ headers }: IncomingMessage, body: string): string {
+function signAsAliyun({ headers, url = '' }: IncomingMessage, body: string): string {
   const hash = createHash('sha256').update(body).digest('hex');
-  const request = { method: 'POST', pathname: '/', query: {}, headers };
+  const request = {
+    method: 'POST',
+    pathname: '/',
+    query: Object.fromEntries(new URL(url, 'http://host').searchParams),
+    headers,
+  };
   return (requireSdk('@alicloud/openapi-util') as AliyunSdk).default.getAuthorization(
     request,
     'ACS3-HMAC-SHA256',
@@ -239,7 +244,7 @@ spec('SMS with third-party software', { deadlineMs: 90_000 }, (it, before) => {
       const gateway = { kind, url, appId: '1400000000', region: 'ap-guangzhou', ...LOGIN };
       const templates = [{ id: 'text', name: 'text', text: '{text}', providerId: '1' }];
       const scene = await SmsScene.open(t, store, gateway, { signature: '示范医院', templates });
-      await scene.queue([NUMBER], '请按时复诊 & "带卡"');
+      await scene.queue([NUMBER], '请按时复诊 & "带卡" *~+');
       await scene.until({ sent: 1 });
       await scene.configure({ gateway: { ...gateway, secret: 'wrong' } });
       await scene.queue([NUMBER]);

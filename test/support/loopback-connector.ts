@@ -8,3 +8,9 @@ export const connector = new Connector({
     throw Object.assign(new Error(`getaddrinfo ENOTFOUND ${name}`), { code: 'ENOTFOUND' });
   },
 });
+
+/** For a client whose behaviour depends on a provider's host name. Every name leads to 127.0.0.1. */
+export const everyNameConnector = new Connector({
+  policy: { siteAddresses: [], exceptions: [{ address: '127.0.0.1' }] },
+  resolve: () => Promise.resolve(['127.0.0.1']),
+});

@@ -7,7 +7,15 @@
  * The user name is passed as a filter value and is never concatenated into filter text (RFC 4515).
  */
 import { TLSSocket } from 'node:tls';
-import { Client, EqualityFilter, InvalidCredentialsError, NoSuchObjectError, ResultCodeError } from 'ldapts';
+import {
+  Client,
+  EqualityFilter,
+  ExtensibleFilter,
+  OrFilter,
+  InvalidCredentialsError,
+  NoSuchObjectError,
+  ResultCodeError,
+} from 'ldapts';
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
@@ -23,6 +31,8 @@ import { readSecrets } from './sign-in-settings.js';
 /** Timeout for the whole exchange with one server. It is short because the login may be urgent. */
 const SERVER_TIMEOUT_MS = 3000;
 const LDAPS_PORT = 636;
+/** Active Directory follows nested groups for this rule (MS-ADTS section 3.1.1.3.4.4). */
+const MATCHING_RULE_IN_CHAIN = '1.2.840.113556.1.4.1941';
 
 interface Found {
   readonly dn: string;
@@ -215,7 +225,13 @@ export class LdapDirectory implements EnterpriseDirectoryPort {
   /** Searches each configured group for the member, which leaves DN comparison to the server. */
   async #findGroups(client: Client, dn: string): Promise<readonly string[]> {
     const { groups, memberAttribute } = this.#options.settings;
-    const filter = new EqualityFilter({ attribute: memberAttribute, value: dn });
+    // Another server does not know the second rule, and so leaves that part undefined (RFC 4511 section 4.5.1.7).
+    const filter = new OrFilter({
+      filters: [
+        new EqualityFilter({ attribute: memberAttribute, value: dn }),
+        new ExtensibleFilter({ matchType: memberAttribute, rule: MATCHING_RULE_IN_CHAIN, value: dn }),
+      ],
+    });
     const isMember = async (group: string): Promise<boolean> => {
       try {
         const { searchEntries } = await client.search(group, { scope: 'base', filter, attributes: ['1.1'] });

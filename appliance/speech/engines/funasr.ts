@@ -8,6 +8,8 @@ import type { FunAsrSetting } from '#firmware-config/load/recogniser-setting.js'
 import { RECOGNISER_RATE } from '../model/signal.js';
 import type { Recogniser } from './recogniser.js';
 
+/** FunASR's Python server (funasr_wss_server.py) refuses a client that does not offer it. */
+const SUBPROTOCOL = 'binary';
 const CONCURRENCY = 8;
 const DEADLINE_MS = 8000;
 /** 60 ms, as FunASR's own client sends. */
@@ -50,7 +52,9 @@ function sendUtterance(socket: WebSocket, samples: Float32Array, hotwords: reado
 export function openFunAsr({ url, ca }: FunAsrSetting, clock: Clock): Recogniser {
   const options = { maxPayload: RESULT_BYTES_MAX, perMessageDeflate: false, ca };
   const transcribe = (samples: Float32Array, hotwords: readonly string[]): Promise<string> => {
-    const socket = new WebSocket(url, options);
+    const socket = new WebSocket(url, SUBPROTOCOL, options);
+    // RFC 6455 allows a server to choose no subprotocol, as FunASR's C++ server does, but ws would end the connection.
+    socket.on('upgrade', ({ headers }) => (headers['sec-websocket-protocol'] ??= SUBPROTOCOL));
     let timer: Timer | undefined;
     let heard = '';
     return new Promise<string>((resolve, reject) => {

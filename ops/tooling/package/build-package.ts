@@ -16,6 +16,7 @@ import { ACTIVE_RELEASE, RELEASE_KEYS_FILE, type Release } from '../../release/r
 import { addNode, addRqlited, decideLabOnlyReasons, type PinnedArchive } from './runtimes.js';
 import { renderSbom } from './sbom.js';
 import { signPackage } from '../../release/signature.js';
+import { runStoreTests } from './store-tests.js';
 
 export interface PackageOptions {
   /** The root of the repository. */
@@ -115,6 +116,7 @@ async function addRelease(folder: string, scratch: string, options: PackageOptio
   addReasons(decideLabOnlyReasons(node, rqlited, clock.wallMs()));
   const cache = isProduction ? undefined : qualificationCache;
   addReasons(await addQualification(folder, { project, cache, onCheck, clock }));
+  if (isProduction) addReasons(await runStoreTests(`${folder}/bin/rqlited`, project));
   for (const path of [
     'artefacts/programs',
     'artefacts/panel',

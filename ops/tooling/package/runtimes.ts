@@ -24,7 +24,7 @@ export interface Runtime {
   readonly isPinned: boolean;
 }
 
-/** The third-party build of rqlited 8.26.8 that package-lock.json installs. */
+/** The test build of rqlited, which package-lock.json installs (docs/developer/store-qualification.md). */
 const NPM_RQLITED_SHA256 = 'd24ef00b9641b3d6f3d2d1e5eabb21571f6c1115852dff60c83ed8f562311c00';
 const EXTRACT_DEADLINE_MS = 300_000;
 

@@ -17,6 +17,8 @@ import type { BusinessNode } from '#test/support/business/business-node.js';
 import { withSettings } from '#test/support/business/data-context.js';
 import { HisScene, PATIENT } from '#test/support/business/his-scene.js';
 import { connector } from '#test/support/loopback-connector.js';
+import { CLOUD_ACCOUNT } from '#ops/tooling/lab/sms/cloud-account.js';
+import { serveHttp } from '#test/support/business/web-adapters.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
@@ -215,6 +217,18 @@ spec('the queue of automated calls', { deadlineMs: 60_000 }, (it, before) => {
       [['wait', 400, null]],
     );
     assert.equal([agents[1]?.isComing, centre.smsReceived().length], [true, 2]);
+  });
+
+  it('calls the agents whose SMS the cloud provider has not approved', async (t) => {
+    const scene = await HisScene.open(t, store);
+    const { settings, version } = await readSmsSettings(scene.a.admin);
+    const gateway = { ...CLOUD_ACCOUNT, url: (await serveHttp(t, () => ({}))).url };
+    const cloud = { ...settings, isEnabled: true, gateway, signature: '示范医院' };
+    await saveSmsSettings(scene.a.admin, { settings: cloud, version, by: 'test' });
+    await savePlan(scene, { agents: AGENTS });
+    await scene.b.panel('startSurge', { minutes: 1, by: 'Li' });
+    assert.ok(await offer(scene, 20, 0, 0));
+    assert.is((await callControlOf(scene.a)('claimOutboundCalls', ALL)).calls.length, 2);
   });
 
   it('runs by hand for the chosen time, calls agents while SMS is disabled, and pauses after a manual end', async (t) => {

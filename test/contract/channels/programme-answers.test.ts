@@ -250,7 +250,7 @@ spec('the answers of a programme', { deadlineMs: 120_000 }, (it, before) => {
     const save = (texts: typeof TAKES.texts, corrections: string[] = []) =>
       manager('programmes/heart', { ...asking({ ...TAKES, texts }), corrections, revision: 2 });
     assert.match((await save({ zh: '您最近一周漏服过药吗？', en })).body, /questions\.0\.texts\.en/);
-    assert.is((await save({ zh: '您每天都按医嘱服药吗？', en }, ['medicine'])).statusCode, 200);
+    assert.is((await save({ zh: '您每天都按医嘱服药吗？', en }, ['medicine'])).status, 200);
   });
 
   it('are reported under the text that each patient saw, and judged by the limit in force, in any order of edits', async (t) => {

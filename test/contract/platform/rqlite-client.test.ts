@@ -176,6 +176,18 @@ spec('rqlite client', { deadlineMs: 30_000 }, (it) => {
     assert.is(readings, 2);
   });
 
+  // rqlite v8.43.4, http/service.go
+  it('recognises a missing leader in the status 500 of later releases', async (t) => {
+    for (const [text, code] of [
+      ['leader address: leader not found\n', 'STORE_NO_LEADER'],
+      ['no such column: leader\n', 'STORE_UNAVAILABLE'],
+    ]) {
+      const client = await startServer(t, (_request, response) => response.writeHead(500).end(text));
+      const failure = await client.query(['SELECT 1'], 'weak', 2000).catch((error: unknown) => error);
+      assert.is((failure as { code: string }).code, code);
+    }
+  });
+
   it('reports an unknown write outcome when there is no leader', async (t) => {
     const body = await startServer(t, (_request, response) => {
       response.writeHead(503).end('leader not found');

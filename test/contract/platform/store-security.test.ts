@@ -190,6 +190,28 @@ spec('store security', { deadlineMs: 30_000 }, (it, before) => {
     await assertRejects(store.execute([['DROP TABLE note']], DEADLINE_MS), /permission was refused/);
   });
 
+  // rqlite refuses ATTACH only from 10.6 on.
+  it('does not let the operator write through an attached copy of the database', async () => {
+    const store = open(storeLogin(follower, 'operator'));
+    for (const level of ['none', 'weak', 'strong'] as const) {
+      const [main] = await store.query(['SELECT file FROM pragma_database_list'], level, DEADLINE_MS);
+      const attach = `ATTACH 'file:${String(main?.['file'])}?mode=rw' AS copy`;
+      const insert = "INSERT INTO copy.note VALUES ('x')";
+      for (const sql of [attach, insert, `${attach}; ${insert}`, `PRAGMA query_only = 0; ${insert}`, insert])
+        await store.query([sql], level, DEADLINE_MS).catch(() => undefined);
+    }
+    for (const id of ['a', 'b'])
+      assert.equal(
+        await open(storeLogin(follower, 'operator'), id).query(
+          ['SELECT * FROM main.note'],
+          'none',
+          DEADLINE_MS,
+        ),
+        [],
+      );
+  });
+
+  // Before 10.6, rqlited streams a backup on its Raft port even after it has answered "unauthorized".
   it('accepts only the Raft certificate on the Raft port', async () => {
     assert.ok(await answersOnRaftPort(await readCredentials(rqlitedFiles(follower).raft)));
     assert.not.ok(await answersOnRaftPort({}));

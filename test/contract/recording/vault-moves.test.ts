@@ -1,8 +1,9 @@
 /** A site's only vault moves to a hardware token, and to another host. */
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { RealClock } from '#cluster/base/clock.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
 import type { KeyPacket } from '#cluster/contracts/recorder.js';
-import { hasTakenOver } from '#ops/membership/moved-vault.js';
+import { eraseIfTakenOver, hasTakenOver } from '#ops/membership/moved-vault.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { createHardwareToken, HARDWARE_PIN as pin } from '#test/support/vault/hardware-token.js';
 import { listPowerCuts } from '#test/support/vault/power-cuts.js';
@@ -172,6 +173,34 @@ spec('a move to a hardware token', { deadlineMs: 180_000 }, (it) => {
 });
 
 spec('a move to another host', { deadlineMs: 180_000 }, (it) => {
+  it("erases the node's keys only when the new host has the newest of them too", async (t) => {
+    const { scene, vault, formerPin, code, start, assertPlays } = await openSite(t);
+    const restoreFrom = async (sealed: string) => {
+      const host = await start({});
+      await host.panel('offerKeys', { exports: [sealed] });
+      await host.console('restore', { custodians, code, isGivingUpKeys: false });
+      await host.console('unseal', { pin: formerPin });
+      return host;
+    };
+    const outdated = await restoreFrom((await vault.panel('exportKeys')).sealed);
+    scene.clock.jumpWall(200 * DAY_MS);
+    await vault.maintain();
+    // The journal's last entries then name the oldest keys.
+    await assertPlays(vault);
+    const erase = (host?: TestVault) =>
+      eraseIfTakenOver(vault.folder, async () => host?.panel('status'), new RealClock());
+    assert.ok(await erase());
+    assert.ok(await erase(outdated));
+    await assertPlays(vault);
+
+    const host = await restoreFrom((await vault.panel('exportKeys')).sealed);
+    assert.equal([await erase(host), await erase(host)], [null, null]);
+    const left = readdirSync(vault.folder).join(' ');
+    assert.not.match(left, /tokens|pin|recovery-code/);
+    assert.match(left, /journal-moved-\d+\.jsonl/);
+    await assertPlays(host);
+  });
+
   it("loses no recording to a power cut at any step, and gives up the node's keys only at the end", async (t) => {
     const { vault, formerPin, code, recorded, start, assertPlays } = await openSite(t);
     const exports = [(await vault.panel('exportKeys')).sealed];

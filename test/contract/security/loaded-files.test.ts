@@ -82,9 +82,9 @@ async function open(t: TestContext) {
     },
     /** Returns the problems. */
     async approve(id: string): Promise<readonly string[]> {
-      assert.equal(await manager(`his/files/${id}/approve`, { version: (await preview(id)).version }), {
-        done: true,
-      });
+      const shown = await preview(id);
+      assert.ok(shown.version, `the preview failed with ${JSON.stringify(shown)}`);
+      assert.equal(await manager(`his/files/${id}/approve`, { version: shown.version }), { done: true });
       await untilStored(a, id);
       const { entries } = await operator<{ entries: LoadProblem[] }>(`his/files/${id}/problems`);
       return entries.map(({ problem }) => problem);

@@ -33,9 +33,21 @@ story('an agent books, moves and cancels during a call, and the HIS gets each ch
   assert.equal(cancelled, { outcome: 'done', disposition: '1' });
 
   assert.equal((await untilSettled()).appointments, before.appointments);
-  const requests = (await hospital.his.ask('received'))
-    .filter(({ type, patientId }) => type.startsWith('SRM') && patientId === caller.id)
-    .map(({ type }) => type);
-  assert.equal(requests, ['SRM^S01', 'SRM^S01', 'SRM^S04', 'SRM^S04']);
+  const requests = (await hospital.his.ask('received')).filter(
+    ({ type, patientId }) => type.startsWith('SRM') && patientId === caller.id,
+  );
+  assert.equal(
+    requests.map(({ type }) => type),
+    ['SRM^S01', 'SRM^S01', 'SRM^S04', 'SRM^S04'],
+  );
+  // HL7 v2.5.1 section 10.6.1: ARQ-15 and ARQ-19 name the person who has requested and entered the change.
+  const { account } = await agent.get<{ account: { name: string } }>('session');
+  for (const { text } of requests) {
+    const fields = /^ARQ\|.*/m.exec(text)![0].split('|');
+    assert.equal(
+      [15, 19].map((at) => fields[at]!.split('^')[0]),
+      [account.name, account.name],
+    );
+  }
   for (const notice of [/预约成功/, /改约成功/, /已取消/]) await hospital.untilSms(caller.phone, notice);
 });

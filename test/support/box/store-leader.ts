@@ -11,7 +11,7 @@ const ELECTIONS_MAX = 20;
 const FROZEN_TIMEOUTS = 5;
 const WAIT = { deadlineMs: 60_000, intervalMs: 250 };
 
-/** rqlited 8.26.8 cannot be asked to step down, so each other leader is frozen until it has been replaced. */
+/** The test build of rqlited cannot be asked to step down, so each other leader is frozen until it has been replaced. */
 export async function ensureLeader<Id extends string>(box: Box, wanted: readonly Id[]): Promise<Id> {
   for (let election = 0; election < ELECTIONS_MAX; election += 1) {
     const { id } = await waitFor('the store has a leader', () => findLeader(box), WAIT);

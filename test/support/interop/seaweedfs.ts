@@ -13,6 +13,9 @@ import { WEED } from './tools.js';
 
 export const S3_KEYS = { accessKeyId: 'wardline', secretAccessKey: 'not-a-real-secret', region: 'us-east-1' };
 
+/** The server takes a bucket from a host name under this one. A test resolves it to the loopback address. */
+export const VIRTUAL_DOMAIN = 'oss-cn-test.aliyuncs.com';
+
 const SERVERS = ['master', 'volume', 'filer', 's3'];
 
 export class SeaweedFs {
@@ -37,6 +40,7 @@ export class SeaweedFs {
       '-volume.minFreeSpace=0',
       '-s3',
       `-s3.config=${folder}/s3.json`,
+      `-s3.domainName=${VIRTUAL_DOMAIN}`,
       '-s3.port.iceberg=0',
       ...SERVERS.flatMap((server, index) => [
         `-${server}.port=${String(firstPort + 2 * index)}`,

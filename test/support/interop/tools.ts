@@ -332,6 +332,11 @@ function installLinphone(): void {
   run('apt-get', ['install', '-y', '--no-install-recommends', 'linphone-cli']);
 }
 
+function installDomainController(): void {
+  const packages = ['samba-ad-provision', 'samba-dsdb-modules', 'samba-vfs-modules'];
+  run('apt-get', ['install', '-y', '--no-install-recommends', ...packages]);
+}
+
 function installAudioTools(): void {
   run('apt-get', ['install', '-y', '--no-install-recommends', 'ffmpeg', 'opus-tools']);
 }
@@ -385,6 +390,12 @@ const TOOLS: readonly (readonly [string, string, () => void, string])[] = [
   [PYTHON_PACKAGES, 'aiosmtpd from Debian', installMonitoringTools, 'PYTHON_PACKAGES'],
   [HAPI_HL7, 'HAPI HL7v2 from Maven Central', installHapiHl7, 'HAPI_HL7'],
   [PYTHON_HL7, 'python3-hl7 from Debian', installPythonHl7, 'PYTHON_HL7'],
+  [
+    '/usr/share/samba/setup/ad-schema',
+    "Samba's domain controller from Debian",
+    installDomainController,
+    'samba-tool',
+  ],
   ['/usr/bin/soffice', 'LibreOffice from Debian', installOfficeTools, 'soffice'],
   ['/usr/bin/pdftoppm', 'Poppler from Debian', installOfficeTools, 'pdfto'],
 ];

@@ -9,7 +9,7 @@
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { chmodSync, statSync } from 'node:fs';
-import { createServer } from 'node:http';
+import { createServer, type IncomingMessage } from 'node:http';
 import { WebSocketServer, type WebSocket } from 'ws';
 import { HEAD_BYTES } from '#cluster/rules/speech/a-law-wav.js';
 import { PROMPTS } from '#cluster/rules/speech/model/prompt-catalogue.js';
@@ -41,7 +41,12 @@ export class FakeFunAsr {
   /** @param port A loopback port to listen on instead of the Unix socket; 0 picks one. */
   async start(t: Pick<TestContext, 'defer'>, port?: number): Promise<string> {
     const http = createServer();
-    const server = new WebSocketServer({ server: http });
+    const server = new WebSocketServer({
+      server: http,
+      // The Python server (funasr_wss_server.py) requires the subprotocol, and the C++ server does not confirm it. This does both in turn.
+      verifyClient: ({ req }: { req: IncomingMessage }) => req.headers['sec-websocket-protocol'] === 'binary',
+      handleProtocols: () => (this.requests.length % 2 === 0 ? 'binary' : false),
+    });
     server.on('connection', (socket) => this.#serve(socket));
     await once(port === undefined ? http.listen(this.#path) : http.listen(port, '127.0.0.1'), 'listening');
     t.defer(() => {

@@ -27,7 +27,7 @@ type Templates = readonly { readonly id: string; readonly text: string }[];
 const KEYS_PROMPT = '确认请按1，取消请按2。';
 /** Anyone may hold the phone, so it names neither the patient nor the clinic. */
 const CANCELLED_TEXT = '您或家人预约的{date} {time}门诊已取消，请勿按原时间到院。如有疑问请致电医院。';
-const CORRECTION_PREFIX = '预约信息有变更，请以本次通知为准：';
+export const CORRECTION_PREFIX = '预约信息有变更，请以本次通知为准：';
 /** For a text that would not state the new date or time. */
 const MOVE_PREFIX = '预约时间变更为{date}{time}，请以本次通知为准：';
 /** Carriers require this to be the end of a message. */

@@ -9,7 +9,7 @@ import type { FeatureAlarm } from '../../base/alarm.js';
 import type { AssignmentRequest } from '#cluster/contracts/call-control-conversations.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import type { ServiceContext } from '../../base/context.js';
-import { draftSms } from '../sms/model/sms-draft.js';
+import { draftEmergencySms } from './emergency-sms.js';
 import {
   findPatientNumber,
   planAssign,
@@ -39,10 +39,6 @@ const EMERGENCY_ALARM_MS = 30_000;
 /** Limit the work that a flood of chats can cause in call control. */
 const RUN_INTERVAL_MS = 500;
 const OFFERED_MAX = 300;
-const NO_CALLBACK = {
-  zh: '我们无法立即回电，已请工作人员尽快联系您。请不要等待，立即拨打120。',
-  en: 'We cannot call you at once, and have asked our staff to contact you. Do not wait: call 120 now.',
-} as const;
 
 function offerOf(conversation: Conversation): AssignmentRequest['conversations'][number] {
   const { id, department, priority, skills, queuedWallMs, emergencyWallMs, agent } = conversation;
@@ -126,7 +122,7 @@ export class Dispatcher {
   /** The sender of an SMS does not see a conversation's notices. */
   #sendNoCallbackSms({ id, language }: Conversation, number: string): void {
     const { business, log } = this.#context;
-    const messages = [{ key: `noCallback ${id}`, ...draftSms(number, { text: NO_CALLBACK[language] }) }];
+    const messages = [{ key: `noCallback ${id}`, ...draftEmergencySms('noCallback', number, language) }];
     business('queueSms', { purpose: 'reply', validMs: ADVICE_VALID_MS, messages }).catch((error: unknown) => {
       log.warn(
         { err: error, conversation: id },

@@ -20,20 +20,12 @@ import { isSameNumber } from '../../base/model/directory-lookups.js';
 import type { SmsPort } from '../../base/sms-port.js';
 import type { TriageFeature } from '../../patients/triage/feature.js';
 import type { Conversations } from '../conversations/feature.js';
-import { EMERGENCY_ADVICE } from '../sms/model/abilities.js';
-import { draftSms } from '../sms/model/sms-draft.js';
 import { findOptOut } from '../sms/opt-out-replies.js';
 import { hideConsentLinks } from '../sms/sms-history.js';
 import { SMS_FIELD } from '../sms/sms-rows.js';
+import { draftEmergencySms, type EmergencySmsKind } from './emergency-sms.js';
 import { planQueue, type QueueContext } from './plan-queue.js';
-import {
-  ADVICE_VALID_MS,
-  decideUrgency,
-  DENIAL_REPLIES,
-  planUrgency,
-  URGENCY_QUESTION,
-  type Urgency,
-} from './plan-urgency.js';
+import { ADVICE_VALID_MS, decideUrgency, planUrgency, type Urgency } from './plan-urgency.js';
 import type { PlannedReply, PlanReply, ReceivedReply } from './replies-port.js';
 
 export interface SmsConversationParts {
@@ -55,14 +47,6 @@ const UNOPENED: Urgency = { isAttended: false, suspicion: null, emergencyWallMs:
 const BATCH = 50;
 /** About 200 Chinese characters, once they are encrypted. */
 const LONG_ROW_LENGTH = 900;
-const REPLIES = {
-  emergency: {
-    zh: EMERGENCY_ADVICE,
-    en: 'This may be life-threatening. Call 120 now. Reply 1 and we will call you at once.',
-  },
-  question: { zh: URGENCY_QUESTION.zh.text, en: URGENCY_QUESTION.en.text },
-  ...DENIAL_REPLIES,
-} as const;
 /** Such a reply to a reminder or a broadcast needs no agent. A 2 does, because it may ask to cancel or to rebook. */
 export const ACKNOWLEDGEMENT =
   /^[013-9]?(?:好的?|收到了?|知道了|谢谢您?|确认|ok|thanks|thank you|[\s,.!，。！])*$/iu;
@@ -288,13 +272,12 @@ export class SmsConversations {
 
   /** The key allows one SMS of each kind in a conversation, so an automatic responder cannot cause a loop. */
   async send(
-    kind: keyof typeof REPLIES,
+    kind: EmergencySmsKind,
     id: string,
     number: string,
     language: ConversationLanguage,
   ): Promise<void> {
-    const text = REPLIES[kind][language];
-    const messages = [{ key: `${kind} ${id}`, ...draftSms(number, { text }) }];
+    const messages = [{ key: `${kind} ${id}`, ...draftEmergencySms(kind, number, language) }];
     await this.#parts.sms
       .queue({ purpose: 'reply', validMs: ADVICE_VALID_MS, messages })
       .catch((error: unknown) => {

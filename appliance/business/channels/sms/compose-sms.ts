@@ -11,7 +11,8 @@ import {
   withSignature,
 } from '#cluster/rules/sms/model/sms-text.js';
 import { businessErrors } from '../../errors.js';
-import type { SmsContent, SmsDraft } from './model/sms-draft.js';
+import { areWithin, fitValues, valueLengthMaxOf } from './model/fit-values.js';
+import { draftSms, type SmsContent, type SmsDraft } from './model/sms-draft.js';
 import { abilitiesOf, type ActiveSettings } from './sms-settings.js';
 import {
   asksForReply,
@@ -54,8 +55,7 @@ export function getAnyNumber(plan: NumberPlan | undefined, written: string): str
   return number;
 }
 
-/** @throws SMS_INVALID */
-export function composeText(
+function composeWording(
   { templateId = TEXT_TEMPLATE.id, values: given }: SmsDraft,
   active: ActiveSettings,
 ): Omit<SmsContent, 'number'> {
@@ -88,6 +88,27 @@ export function composeText(
   );
   if (splitSms(text).length > SMS_PARTS_MAX) throw invalid('values', smsHints.messageTooLong.en);
   return { text, providerId, values, ...approved };
+}
+
+/** @throws SMS_INVALID */
+export function composeText(draft: SmsDraft, active: ActiveSettings): Omit<SmsContent, 'number'> {
+  const { gateway, templates, signature } = active.settings;
+  const own = composeWording(draft, active);
+  if (!PROVIDERS[gateway.kind].needsTemplates) return own;
+  const fallback = draft.values.find(
+    ({ name }) => name === 'fallback' && draft.templateId === undefined,
+  )?.value;
+  const content =
+    own.providerId === undefined && fallback !== undefined
+      ? composeWording(draftSms(draft.number, { text: fallback }), active)
+      : own;
+  const { providerId, values = {} } = content;
+  const template =
+    providerId === undefined ? undefined : templates.find((one) => one.providerId === providerId);
+  const lengthMax = valueLengthMaxOf(gateway);
+  if (template === undefined || areWithin(values, lengthMax)) return content;
+  const fitted = fitValues(values, lengthMax);
+  return { providerId, values: fitted, text: withSignature(fillVariables(template.text, fitted), signature) };
 }
 
 export type SmsObstacle = 'noTemplate' | 'noReplies';

@@ -32,6 +32,7 @@ import { TEXT_TEMPLATE, type SmsAbility } from './model/abilities.js';
 import { smsHints } from './model/hints.js';
 import { usesCallbacks } from './model/providers.js';
 import { isFreeText } from './model/free-text.js';
+import { areWithin, valueLengthMaxOf } from './model/fit-values.js';
 import { draftSms, type SmsContent, type SmsDraft } from './model/sms-draft.js';
 import { PROTOCOLS } from './providers/index.js';
 import { readDeliveryFault } from './read-delivery.js';
@@ -248,6 +249,16 @@ export class SmsFeature implements Feature {
       if (isOperatingError(error, 'SMS_INVALID')) return undefined;
       throw error;
     }
+  }
+
+  /** Whether the provider has a template for a valid draft, and allows the length of its values. */
+  canCarry(draft: SmsDraft): boolean {
+    const { active } = this.#settings;
+    const content = composeText(draft, active);
+    return (
+      findObstacle(content, active) !== 'noTemplate' &&
+      areWithin(content.values ?? {}, valueLengthMaxOf(active.settings.gateway))
+    );
   }
 
   /** Whether a message can be expected to go out now. */

@@ -13,3 +13,4 @@ export {
   smsSettings,
   takeSecondHalf,
 } from './sms-settings.js';
+export { describeCatalogue } from './template-catalogue.js';

@@ -18,7 +18,7 @@ import {
 import { CodeBudgets } from './code-budgets.js';
 import type { SmsFeature } from './feature.js';
 import { LONG_CODE_TEMPLATE } from './model/abilities.js';
-import { draftSms } from './model/sms-draft.js';
+import { draftCode } from './model/sms-draft.js';
 import { HAS_NO_BUDGET, smsIdOf } from './sms-rows.js';
 
 type IsPatientsNumber = (number: string, asksHis: boolean) => Promise<boolean | undefined>;
@@ -174,8 +174,7 @@ export class OneTimeCodes implements CodesPort, Feature {
 
   async #queueSms({ key, phone, code, text, templateId }: CodeRequest): Promise<void> {
     const isLong = code.length === CODE_DIGITS.long && this.#sms.getTemplate(LONG_CODE_TEMPLATE) !== '';
-    const values = { code, text: text.replace('{code}', code) };
-    const draft = draftSms(phone, values, isLong ? LONG_CODE_TEMPLATE : templateId);
+    const draft = draftCode(phone, code, text, isLong ? LONG_CODE_TEMPLATE : templateId);
     await this.#sms.queue({ purpose: 'code', validMs: CODE_VALID_MS, messages: [{ key, ...draft }] });
   }
 }

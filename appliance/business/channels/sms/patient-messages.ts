@@ -7,9 +7,8 @@ import type { PatientMessagesPort } from '../../base/sms-port.js';
 import { draftSms } from './model/sms-draft.js';
 import type { OneTimeCodes } from './one-time-codes.js';
 import type { SmsFeature } from './feature.js';
-import { CHANGE_TEMPLATE, CODE_TEMPLATE } from './model/abilities.js';
+import { CHANGE_TEMPLATE, CODE_TEMPLATE, CODE_TEXT } from './model/abilities.js';
 
-const CODE_TEXT = '您的电话自助服务验证码是{code}，请勿告诉任何人。如未收到更新的验证码，请使用本条。';
 const SAMPLE_NUMBER = '+8613800138000';
 const NOTICE_VALID_MS = 86_400_000;
 

@@ -1,4 +1,5 @@
 /** The views of SMS messages, opt-outs and settings. Nothing is masked. */
+import Type, { type Static } from 'typebox';
 import type { SmsPurpose, SmsState } from '#cluster/schema/sms-states.js';
 import type { SmsSettings } from '#cluster/schema/sms.js';
 import type { SmsAbility } from './model/abilities.js';
@@ -39,3 +40,14 @@ export interface SmsSettingsView {
     readonly secondHalf?: 'yours' | 'waiting';
   };
 }
+
+export const CatalogueRow = Type.Object({
+  id: Type.String(),
+  isOwn: Type.Boolean({ description: "A further template of the site's." }),
+  text: Type.String(),
+  providerText: Type.String({ description: "With the variables as the provider's console writes them." }),
+  state: Type.Enum(['approved', 'missing', 'tooLong'], {
+    description: "tooLong: a real value can exceed the provider's limit for one variable.",
+  }),
+});
+export type CatalogueRow = Static<typeof CatalogueRow>;

@@ -138,7 +138,7 @@ function addressOf({ kind, host, port, url }: SmsGatewaySettings): string {
  * country code, a number can be another country's.
  */
 function receiverOf({ gateway, reportPortal }: SmsSettings): Receiver {
-  const { isOneWay, callbackSources, ...receiver } = gateway;
+  const { isOneWay, valueLengthMax, callbackSources, ...receiver } = gateway;
   return { ...receiver, callbackSources: callbackSources?.join(' '), reportPortal: reportPortal?.url };
 }
 
@@ -179,7 +179,8 @@ function findProblems({ isEnabled, gateway, signature, templates }: SmsSettings)
   const add = (path: string, problem: string, fix: string): number => problems.push({ path, problem, fix });
   templates.forEach(({ id, text }, index) => {
     const [path, variables] = [`templates[${String(index)}].text`, listVariables(text)];
-    if ([CODE_TEMPLATE, LONG_CODE_TEMPLATE].includes(id) && variables.join() !== 'code')
+    const isInHalves = id === LONG_CODE_TEMPLATE && variables.join() === 'first,last';
+    if ([CODE_TEMPLATE, LONG_CODE_TEMPLATE].includes(id) && variables.join() !== 'code' && !isInHalves)
       add(path, 'has missing or unknown variables', smsHints.codeTemplate.en);
     if (id === CHANGE_TEMPLATE && variables.some((name) => !['date', 'time', 'change'].includes(name)))
       add(path, 'has unknown variables', smsHints.changeTemplate.en);

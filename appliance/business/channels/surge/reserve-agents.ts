@@ -8,18 +8,17 @@ import type { SmsFeature } from '../sms/feature.js';
 import { draftSms } from '../sms/model/sms-draft.js';
 import { cancelMessages } from '../sms/sms-history.js';
 import { smsIdOf } from '../sms/sms-rows.js';
-import { keyOf, KEYS } from './model/notices.js';
+import { END_MESSAGE, keyOf, KEYS } from './model/notices.js';
 
 export interface SurgeContext extends FeatureContext {
-  readonly sms: Pick<SmsFeature, 'queue' | 'status'>;
+  readonly sms: Pick<SmsFeature, 'canCarry' | 'queue' | 'status'>;
   readonly dialer: Pick<DialerFeature, 'cancel' | 'queue'>;
 }
 
 const VALID_MS = 30 * 60_000;
 const QUESTION = '可以到岗请按一，不能到岗请按二。';
-const END_MESSAGE = '医院服务中心来电高峰已结束，尚未到岗的同事无需前来，谢谢。';
 
-/** An agent who should get an SMS is called if SMS is disabled or its gateway is down. */
+/** An agent who should get an SMS is called if SMS is disabled, its gateway is down, or its provider has no such template. */
 export async function summonAgents(
   context: SurgeContext,
   surgeId: string,
@@ -27,7 +26,10 @@ export async function summonAgents(
 ): Promise<void> {
   const { sms, dialer } = context;
   const texted = agents.filter(({ way }) => way !== 'call');
-  const hasSms = (await sendTexts(context, surgeId, texted, message)) && sms.status.health !== 'down';
+  const hasSms =
+    (await sendTexts(context, surgeId, texted, message)) &&
+    sms.status.health !== 'down' &&
+    texted.every(({ number }) => sms.canCarry(draftSms(number, { text: message })));
   const speech = [message, QUESTION].map((text) => ({ kind: 'text' as const, text }));
   const keys = Object.values(KEYS).join('');
   const calls = agents

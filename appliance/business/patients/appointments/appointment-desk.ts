@@ -262,7 +262,7 @@ export class AppointmentDesk {
   /** Returns the write, or the outcome if nothing is to be sent. */
   async #prepare(
     indexed: IndexedPatient,
-    { appointmentRef, channel }: ChangeRequest,
+    { appointmentRef, channel, author }: ChangeRequest,
     slot: Slot | undefined,
   ): Promise<AppointmentWrite | ChangeOutcome> {
     const { patient } = indexed;
@@ -276,7 +276,7 @@ export class AppointmentDesk {
         ({ entry, write }) =>
           entry.state !== 'dead' && write.kind === 'book' && write.replaces?.id === old.id,
       );
-      return isBeingMoved ? 'blocked' : { kind: 'cancel', patient, appointment: old };
+      return isBeingMoved ? 'blocked' : { kind: 'cancel', patient, appointment: old, ...present({ author }) };
     }
     if (patient.isDeceased === true) return 'deceased';
     if (!(await this.#parts.slots.isBookable(slot))) return 'outdated';
@@ -287,7 +287,7 @@ export class AppointmentDesk {
       slot,
       channel,
       knownIds: listOpenIds(items),
-      ...present({ replaces: old }),
+      ...present({ replaces: old, author }),
     };
   }
 }

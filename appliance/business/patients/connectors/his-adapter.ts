@@ -142,6 +142,8 @@ export interface Exchange {
 export interface WriteExchange extends Exchange {
   /** 20 hexadecimal digits that are the same in every attempt of this write. Use it as MSH-10 or as an identifier. */
   readonly writeId: string;
+  /** The account of the agent who has entered the change. Absent in self-service. */
+  readonly author?: { readonly name: string; readonly displayName: string } | undefined;
 }
 
 export interface SlotQuery {

@@ -11,6 +11,7 @@ import { isProven, prove } from '#cluster/store/proofs.js';
 import type { ConsentSettings } from '#cluster/schema/consents.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { CODE_VALID_MS, drawCode, type CodesPort, type SmsPort } from '../../base/sms-port.js';
+import { CONSENT_CODE_TEXT } from './model/code-text.js';
 
 declare module '#cluster/store/table-rows.js' {
   interface ColumnValues {
@@ -115,7 +116,7 @@ export class ConsentLinks {
     const digits = await this.#codes.findDigits();
     if (digits === undefined) return false;
     const code = drawCode(digits);
-    const text = '签署验证码 {code}，5分钟内有效，请勿告诉任何人。Signing code; do not share it.';
+    const text = CONSENT_CODE_TEXT;
     if (!(await this.#codes.queue({ key: randomUUID(), phone, code, text, templateId }))) return false;
     const sql = 'UPDATE consent_links SET code_hash = ?, code_expires_wall_ms = ? WHERE token_hash = ?';
     await this.#context.store.write([

@@ -23,7 +23,7 @@ import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { TableRow } from '#cluster/store/table-rows.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
-import type { HisFailure } from '../connectors/his-adapter.js';
+import type { HisFailure, WriteExchange } from '../connectors/his-adapter.js';
 
 declare module '#cluster/store/table-rows.js' {
   interface ColumnValues {
@@ -44,6 +44,7 @@ export type AppointmentWrite =
       readonly appointment: Appointment;
       /** The patient is not notified by SMS. */
       readonly isSilent?: boolean;
+      readonly author?: WriteExchange['author'];
     }
   | {
       readonly kind: 'book';
@@ -55,6 +56,7 @@ export type AppointmentWrite =
       readonly replaces?: Appointment;
       /** The patient's open appointments before the booking, none of which can be its result. */
       readonly knownIds?: readonly string[];
+      readonly author?: WriteExchange['author'];
     };
 
 export type Write =

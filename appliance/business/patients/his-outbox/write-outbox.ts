@@ -271,8 +271,9 @@ export class WriteOutbox {
   async #attempt(link: InterfaceLink, claimed: StoredWrite, deadline: Deadline | undefined): Promise<Ending> {
     const { clock, log } = this.#context;
     const { entry, write } = claimed;
+    const author = isAppointmentWrite(write) ? write.author : undefined;
     const sent = this.#checkBeforeSending(write, deadline).then(() =>
-      link.write((exchange) => perform(link.adapter, write, { ...exchange, writeId: entry.id })),
+      link.write((exchange) => perform(link.adapter, write, { ...exchange, writeId: entry.id, author })),
     );
     const ended = sent.then(
       (confirmation): [Ending, Confirmation] => [
@@ -384,7 +385,7 @@ export class WriteOutbox {
       interfaceId,
       callId,
       target: changeTarget(keys, 'cancel', keys.patientRef(patient.id), replaces),
-      write: { kind: 'cancel', patient, appointment: replaces, isSilent: true },
+      write: { kind: 'cancel', patient, appointment: replaces, isSilent: true, author: write.author },
     };
     return [count, table.planAdd(cancellation)];
   }

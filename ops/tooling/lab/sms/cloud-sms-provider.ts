@@ -35,6 +35,8 @@ const escape = (text: string): string =>
 export class CloudSmsProvider implements Handlers<SmsCentreContract> {
   /** They are tried in turn, as the hospital's reverse proxy would. Without one, receipts and replies are queued. */
   callbackUrls: readonly string[] = [];
+  /** What the provider has approved. */
+  templates: readonly { readonly providerId: string; readonly text: string }[] = CLOUD_TEMPLATES;
   readonly queues: CloudQueues;
   readonly #clock: Clock;
   readonly #messages: CentreMessage[] = [];
@@ -49,9 +51,7 @@ export class CloudSmsProvider implements Handlers<SmsCentreContract> {
       }
       const refusal = this.#authenticate(request, url, body);
       const act = () =>
-        request.headers['x-acs-action'] === 'SendSms'
-          ? this.#send(new URLSearchParams(`${url.search}&${body}`))
-          : this.queues.logIn();
+        request.headers['x-acs-action'] === 'SendSms' ? this.#send(url.searchParams) : this.queues.logIn();
       const result = refusal === undefined ? act() : { Code: refusal };
       if (this.#mode === 'hung') return;
       response.writeHead(refusal === undefined ? 200 : 400, { 'content-type': 'application/json' });
@@ -141,7 +141,7 @@ export class CloudSmsProvider implements Handlers<SmsCentreContract> {
 
   #send(params: URLSearchParams): { readonly Code: string; readonly BizId?: string } {
     const to = params.get('PhoneNumbers') ?? '';
-    const template = CLOUD_TEMPLATES.find(({ providerId }) => providerId === params.get('TemplateCode'));
+    const template = this.templates.find(({ providerId }) => providerId === params.get('TemplateCode'));
     if (!/^1[3-9]\d{9}$/.test(to)) return { Code: 'isv.MOBILE_NUMBER_ILLEGAL' };
     if (params.get('SignName') !== CLOUD_SIGNATURE) return { Code: 'isv.SMS_SIGNATURE_ILLEGAL' };
     if (template === undefined) return { Code: 'isv.SMS_TEMPLATE_ILLEGAL' };

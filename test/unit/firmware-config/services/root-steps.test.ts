@@ -80,6 +80,7 @@ const REVIEWED: Readonly<Record<string, string>> = {
   'ops/init/setup-files.ts (3)': "root's own folders",
   'ops/membership/this-machine.ts (2)':
     "root's own top folder, and the node's folder before any service has run",
+  'ops/membership/moved-vault.ts (1)': 'tests that a file exists; otherwise acts as the owner',
   'ops/membership/reload-keys.ts (2)': 'sockets',
   'ops/membership/repair-snapshot.ts (2)': 'reads and writes as the owner',
   'ops/network/change-files.ts (2)': "the top folder and the host service's folder, which are root's",

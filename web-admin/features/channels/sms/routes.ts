@@ -11,11 +11,13 @@ import {
   strict,
   text,
 } from '#appliance/business/base/schemas.js';
+import { readProgrammeSettings } from '#appliance/business/channels/programmes/index.js';
 import {
   addCallbackToken,
   cancelMessages,
   countMessages,
   describeCallbackGateway,
+  describeCatalogue,
   findNewSmsDestination,
   getMessageText,
   listMessages,
@@ -25,11 +27,13 @@ import {
   retireCallbackTokens,
   saveSmsSettings,
   setOptOut,
+  smsSettings,
   takeSecondHalf,
 } from '#appliance/business/channels/sms/index.js';
 import { SMS_ABILITIES } from '#appliance/business/channels/sms/model/abilities.js';
 import { smsHints } from '#appliance/business/channels/sms/model/hints.js';
 import { draftSms } from '#appliance/business/channels/sms/model/sms-draft.js';
+import { CatalogueRow } from '#appliance/business/channels/sms/schemas.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { maskNumber } from '#cluster/base/masks.js';
@@ -138,6 +142,9 @@ export const routes = {
       version: Type.Integer(),
       settings: SmsSettingsSchema,
       abilities: frozen(Type.Array(Type.Enum(SMS_ABILITIES))),
+      catalogue: Type.Array(CatalogueRow, {
+        description: 'The templates that a cloud provider must approve.',
+      }),
       hasSecret: Type.Boolean(),
       hasPortalKey: Type.Optional(Type.Boolean()),
       callback: Type.Object({
@@ -147,7 +154,11 @@ export const routes = {
       }),
     }),
     async handle({ context, account }) {
-      const view = await readSmsSettings(context, account.accountId);
+      const { publicUrl } = await readProgrammeSettings(context);
+      const view = {
+        ...(await readSmsSettings(context, account.accountId)),
+        catalogue: describeCatalogue(await smsSettings.read(context), publicUrl),
+      };
       if (OPERATOR_ROLES.some((role) => account.roles.includes(role))) return view;
       // A gateway's URL may contain a key.
       return {

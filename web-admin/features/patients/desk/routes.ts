@@ -313,6 +313,7 @@ export const routes = {
         callId,
         patientRef,
         channel,
+        author: { name: account.name, displayName: account.displayName },
       }).catch(asUnknown);
       const isDone = outcome === 'done';
       audit('appointmentChanged', callId, { ...detail, hisOutcome: outcome }, isDone ? 'done' : 'failed');

@@ -111,6 +111,22 @@ export const messages = {
     en: 'The message was refused. Check the recipients, URL or signing secret.',
     zh: '对方拒收。请检查收件人、Webhook 地址或签名密钥。',
   },
+  'alertProblem.keyword': {
+    en: 'The robot accepts only messages with its keyword. In DingTalk, switch it to signing, and enter its secret here.',
+    zh: '机器人只接收含有自定义关键词的消息。请在钉钉中改用“加签”，并在此填写密钥。',
+  },
+  'alertProblem.source': {
+    en: 'The robot does not accept this site’s public IP address. Add the address of every node in DingTalk.',
+    zh: '机器人不接受本站点的公网 IP 地址。请在钉钉中添加各节点的出口地址。',
+  },
+  'alertProblem.signature': {
+    en: 'The robot has refused the signature. Check the signing secret, and the clocks of the nodes.',
+    zh: '机器人拒绝了签名。请检查签名密钥和各节点的时钟。',
+  },
+  'alertProblem.rate': {
+    en: 'The robot has had too many messages. It accepts 20 a minute.',
+    zh: '机器人收到的消息过多，每分钟最多接收 20 条。',
+  },
   'alertProblem.partial': {
     en: 'The mail server refused some recipients. Correct their addresses.',
     zh: '部分收件人被邮件服务器拒收，请更正这些地址。',

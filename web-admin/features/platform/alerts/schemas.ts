@@ -8,7 +8,20 @@ const Severity = Type.Enum(['critical', 'warning'], { description: hints.severit
 
 /** Why a message was not accepted. `kind` has a text `alertProblem.<kind>`. */
 export const ProblemView = Type.Object({
-  kind: Type.Enum(['connection', 'timeout', 'tls', 'login', 'rejected', 'partial', 'secret', 'node']),
+  kind: Type.Enum([
+    'connection',
+    'timeout',
+    'tls',
+    'login',
+    'rejected',
+    'keyword',
+    'source',
+    'signature',
+    'rate',
+    'partial',
+    'secret',
+    'node',
+  ]),
   detail: Type.String(),
 });
 

@@ -18,6 +18,17 @@ const DEADLINE_MS = 10_000;
 const RESPONSE_BYTES_MAX = 16 * 1024;
 const DETAIL_LENGTH_MAX = 200;
 
+/** DingTalk has one code for all of a robot's security settings, and names the setting in its text. */
+const DINGTALK_REASONS =
+  /keywords not in content|关键词不匹配|not in whitelist|IP地址不在白名单|sign not match|签名不匹配|invalid timestamp/;
+const REJECTIONS = [
+  ['keyword', /keywords|关键词/],
+  ['source', /whitelist|白名单/],
+  ['signature', /sign not|签名|timestamp/],
+  // DingTalk's and WeCom's limit of 20 messages a minute.
+  ['rate', /^errcode (?:130101|660026|45009)$/],
+] as const;
+
 class RejectedError extends Error {}
 class PartlyRejectedError extends Error {}
 
@@ -65,7 +76,8 @@ async function findRejection({ kind }: ChannelInput, response: IncomingMessage):
     if (text.length > RESPONSE_BYTES_MAX) break;
   }
   const errcode = /"errcode"\s*:\s*"?(-?\d+)/.exec(text)?.[1];
-  return errcode === '0' ? undefined : `errcode ${errcode ?? 'missing'}`;
+  const reason = errcode === '310000' ? DINGTALK_REASONS.exec(text)?.[0] : undefined;
+  return errcode === '0' ? undefined : `errcode ${errcode ?? 'missing'} ${reason ?? ''}`.trim();
 }
 
 /** Follows no redirect and reports no response text, so a channel cannot be used to read internal servers. */
@@ -91,7 +103,8 @@ async function postWebhook(
 
 function problemOf(error: Error & { code?: string; responseCode?: number }): DeliveryProblem {
   const detail = (error.message === '' ? (error.code ?? '') : error.message).slice(0, DETAIL_LENGTH_MAX);
-  if (error instanceof RejectedError) return { kind: 'rejected', detail };
+  if (error instanceof RejectedError)
+    return { kind: REJECTIONS.find(([, pattern]) => pattern.test(detail))?.[0] ?? 'rejected', detail };
   if (error instanceof PartlyRejectedError) return { kind: 'partial', detail };
   if (error.code === 'EAUTH') return { kind: 'login', detail };
   const tlsProblem =

@@ -5,14 +5,14 @@
 import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
-import { draftSms } from '../../sms/model/sms-draft.js';
+import { draftSms, type SmsDraft } from '../../sms/model/sms-draft.js';
 import type { CampaignParts } from '../campaign-parts.js';
 import { outreachOf } from '../model/settings.js';
 import { openPatientTicket } from '../patient-tickets.js';
 import type { Recipient } from '../recipient-store.js';
 import { planAdvance, readAnswers, type StoredAnswer } from './answer-rows.js';
 import type { Answer } from './read-reply.js';
-import { writeOutcome, writeQuestion, type Outcome } from './reply-texts.js';
+import { draftChoice, draftOutcome, writeQuestion, type Outcome } from './reply-texts.js';
 
 /** After this time without an answer from the HIS, the patient is told that the cancellation is still open. */
 const DELAYED_MS = MINUTE_MS;
@@ -37,12 +37,16 @@ function dueWallMsOf(answer: StoredAnswer): number {
 
 async function send(
   { sms, log }: CampaignParts,
-  { id, number }: StoredAnswer,
+  { id }: StoredAnswer,
   kind: Outcome | 'question',
-  text: string,
+  drafts: readonly SmsDraft[],
 ): Promise<void> {
   const about = `${kind === 'question' ? kind : 'outcome'} ${id}`;
-  const messages = [{ key: `answer ${id} ${kind}`, about, ...draftSms(number, { text }) }];
+  const messages = drafts.map((draft, at) => ({
+    key: `answer ${id} ${kind}${at === 0 ? '' : ` ${String(at)}`}`,
+    about,
+    ...draft,
+  }));
   await sms.queue({ purpose: 'reply', validMs: VALID_MS, messages }).catch((error: unknown) => {
     if (!isOperatingError(error, 'SMS_DISABLED') && !isOperatingError(error, 'SMS_INVALID')) throw error;
     log.warn({ err: error }, 'cannot answer a reply to a reminder');
@@ -75,17 +79,20 @@ async function write(
 }
 
 async function carryOut(parts: CampaignParts, answer: StoredAnswer): Promise<void> {
-  const { id, action, state, visit, question, language } = answer;
+  const { id, number, action, state, visit, question, language } = answer;
   const advance = (next: StoredAnswer['state'], writeId?: string): Promise<void> =>
     parts.store.write([planAdvance(parts, answer, next, writeId)]);
   const tell = (outcome: Outcome): Promise<void> =>
-    send(parts, answer, outcome, writeOutcome(outcome, visit.label, language));
+    send(parts, answer, outcome, [draftOutcome(number, outcome, visit.label, language)]);
   const [recipient] = await parts.recipients.list('id = ?', visit.id);
   // A DR merge brings the recipients first, so only a deleted one is missing.
   if (recipient === undefined) return advance('done');
 
   if (question !== undefined && state === 'new') {
-    await send(parts, answer, 'question', writeQuestion(question, language));
+    const whole = draftSms(number, { text: writeQuestion(question, language) });
+    const apart = question.choices.map((choice) => draftChoice(number, question.answer, choice));
+    const isSplit = !parts.sms.canCarry(whole) && apart.every((draft) => parts.sms.canCarry(draft));
+    await send(parts, answer, 'question', isSplit ? apart : [whole]);
     return advance(question.answer === 'cancel' ? 'asked' : 'done');
   }
   if (action === 'cancel' && state === 'new')

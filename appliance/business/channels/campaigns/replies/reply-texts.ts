@@ -1,10 +1,20 @@
 /** The SMS that answer a patient's reply. They name an appointment only by its label (`Visit`). Pure. */
 import type { ConversationLanguage } from '#cluster/contracts/conversations.js';
+import { fillVariables } from '#cluster/rules/sms/model/sms-text.js';
+import { draftSms, type SmsDraft } from '../../sms/model/sms-draft.js';
 import { writeDate, type Values } from '../campaign-messages.js';
 import type { Question } from './decide-reply.js';
 import type { Answer } from './read-reply.js';
 
-export type Outcome = 'confirmed' | 'cancelled' | 'delayed' | 'failed' | 'acknowledged' | 'rebooking';
+export const OUTCOME_KINDS = [
+  'confirmed',
+  'cancelled',
+  'delayed',
+  'failed',
+  'acknowledged',
+  'rebooking',
+] as const;
+export type Outcome = (typeof OUTCOME_KINDS)[number];
 
 const OUTCOMES: Readonly<Record<ConversationLanguage, Readonly<Record<Outcome, string>>>> = {
   zh: {
@@ -34,6 +44,12 @@ const QUESTIONS: Readonly<Record<ConversationLanguage, Readonly<Record<Answer, s
   },
 };
 
+/** A provider whose variables cannot hold the whole question gets one of these for each appointment. */
+export const CHOICE_TEXTS: Readonly<Record<Answer, string>> = {
+  confirm: '您有多个预约。如要确认的是{date}、时间{time}、就诊人{name}的预约，请回复{letter}。',
+  cancel: '尚未取消，您有多个预约。如要取消的是{date}、时间{time}、就诊人{name}的预约，请回复{letter}。',
+};
+
 /** Returns the date, time and name, as far as the SMS that was sent contains them. A department can reveal a diagnosis. */
 export function labelOf({ date, time, name }: Values, sentText: string): string {
   return [date && writeDate(date), time, name]
@@ -57,4 +73,24 @@ export function writeOutcome(outcome: Outcome, label: string, language: Conversa
 export function writeQuestion({ answer, choices }: Question, language: ConversationLanguage): string {
   const texts = choices.map(({ letter, label }) => `${letter.toUpperCase()} ${translate(label, language)}`);
   return QUESTIONS[language][answer] + texts.join(language === 'zh' ? '；' : '; ');
+}
+
+export function draftOutcome(
+  number: string,
+  outcome: Outcome,
+  label: string,
+  language: ConversationLanguage,
+): SmsDraft {
+  const fallback = writeOutcome(outcome, label || '本次预约', 'zh');
+  return draftSms(number, { text: writeOutcome(outcome, label, language), fallback });
+}
+
+export function draftChoice(
+  number: string,
+  answer: Answer,
+  { letter, label }: Pick<Question['choices'][number], 'letter' | 'label'>,
+): SmsDraft {
+  const [, date = '-', time = '-', name = '-'] = /^(\d+月\d+日)? ?(\d\d:\d\d)? ?(.+)?$/.exec(label) ?? [];
+  const values = { date, time, name, letter: letter.toUpperCase() };
+  return draftSms(number, { text: fillVariables(CHOICE_TEXTS[answer], values) });
 }

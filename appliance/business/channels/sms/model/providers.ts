@@ -13,6 +13,10 @@ interface ProviderTraits {
   readonly queueFields?: readonly GatewayField[];
   /** It sends only a sender name and templates that it has approved. */
   readonly needsTemplates?: true;
+  /** The characters of one variable in such a template, for a new account. */
+  readonly valueLengthMax?: number;
+  /** A template's link may end in a variable of up to 8 letters and digits. */
+  readonly allowsLinkCode?: true;
   readonly accountLengthMax?: number;
   readonly urlExample?: string;
 }
@@ -28,18 +32,22 @@ export const PROVIDERS: Readonly<Record<ProviderKind, ProviderTraits>> = {
   aliyun: {
     urlExample: 'https://dysmsapi.aliyuncs.com',
     required: ['account', 'secret'],
-    optional: ['url', 'callbackSources'],
+    optional: ['valueLengthMax', 'url', 'callbackSources'],
     inbound: 'callback',
     queueFields: ['replyQueue', 'receiptQueue'],
     needsTemplates: true,
+    valueLengthMax: 35,
+    allowsLinkCode: true,
   },
   tencent: {
     urlExample: 'https://sms.tencentcloudapi.com',
     required: ['account', 'secret', 'appId', 'region'],
-    optional: ['url', 'callbackSources'],
+    optional: ['valueLengthMax', 'url', 'callbackSources'],
     inbound: 'callback',
     queueFields: [],
     needsTemplates: true,
+    // cloud.tencent.com/document/product/382/13301, which also allows only constant links.
+    valueLengthMax: 6,
   },
   mas: {
     urlExample: 'https://mas.example.org/sms/submit',

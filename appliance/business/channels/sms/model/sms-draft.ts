@@ -14,7 +14,10 @@ export interface SmsContent {
   readonly values?: Readonly<Record<string, string>>;
 }
 
-/** @param values Keyed by the template's variables. Without a template, only `text` is used. */
+/**
+ * @param values Keyed by the template's variables. Without a template, `text` is used, or else `fallback` if the provider has
+ *   approved only that wording.
+ */
 export function draftSms(
   number: string,
   values: Readonly<Record<string, string>>,
@@ -22,4 +25,15 @@ export function draftSms(
 ): SmsDraft {
   const listed = Object.entries(values).map(([name, value]) => ({ name, value }));
   return { number, values: listed, ...(templateId !== undefined && { templateId }) };
+}
+
+/** A provider whose variables are too short for a long code gets it in two halves. */
+export function draftCode(
+  number: string,
+  code: string,
+  text: string,
+  templateId: string | undefined,
+): SmsDraft {
+  const [first, last] = [code.slice(0, code.length / 2), code.slice(code.length / 2)];
+  return draftSms(number, { code, first, last, text: text.replace('{code}', code) }, templateId);
 }

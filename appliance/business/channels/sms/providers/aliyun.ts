@@ -21,9 +21,12 @@ function planAction(
   { settings, nonce, wallMs }: Pick<HttpMessage, 'settings' | 'nonce' | 'wallMs'>,
 ): Omit<HttpRequest, 'signal'> {
   const url = new URL('/', endpoint);
-  const body = new URLSearchParams(params).toString();
+  // Aliyun's SDKs send the parameters of both actions in the query, sorted and encoded as in RFC 3986.
+  const query = new URLSearchParams(params);
+  query.sort();
+  url.search = query.toString().replaceAll('+', '%20').replaceAll('*', '%2A').replaceAll('%7E', '~');
+  const body = '';
   const headers = {
-    'content-type': 'application/x-www-form-urlencoded',
     host: url.host,
     'x-acs-action': action,
     'x-acs-content-sha256': sha256Of(body),

@@ -6,3 +6,5 @@ export const KEYS = { coming: '1', notComing: '2' };
 
 /** Returns the idempotency key of an agent's message and call. */
 export const keyOf = (surgeId: string, { number }: ReserveAgent): string => `surge ${surgeId} ${number}`;
+
+export const END_MESSAGE = '医院服务中心来电高峰已结束，尚未到岗的同事无需前来，谢谢。';

@@ -103,7 +103,7 @@ function createOperations(
 ): ProtocolAdapter {
   const { clock } = context;
   const change = (request: Change, exchange: WriteExchange): Promise<Appointment> =>
-    sender.send(buildChange(exchange.writeId, request, dialect), exchange, (response) => {
+    sender.send(buildChange(exchange, request, dialect), exchange, (response) => {
       checkWritten(() => readOwners(response, dialect), request.patient);
       const sch = response.find('SCH');
       const status = sch === undefined ? undefined : findAppointmentStatus(sch);

@@ -9,7 +9,7 @@ import type {
   Slot,
 } from '#cluster/contracts/patient.js';
 import { segment } from '../../../base/hl7/message.js';
-import type { SlotQuery } from '../his-adapter.js';
+import type { SlotQuery, WriteExchange } from '../his-adapter.js';
 import type { Dialect } from './read-records.js';
 
 export interface Request {
@@ -102,7 +102,13 @@ export type Change =
 /** HL7 has no event for a patient's confirmation, so it is a modification whose reason says so. */
 const CHANGE_EVENTS = { book: 'S01', confirm: 'S03', cancel: 'S04' };
 
-export function buildChange(writeId: string, { kind, patient, slot }: Change, dialect: Dialect): Request {
+export function buildChange(
+  { writeId, author }: Pick<WriteExchange, 'writeId' | 'author'>,
+  { kind, patient, slot }: Change,
+  dialect: Dialect,
+): Request {
+  // ARQ-15 and ARQ-19 name the person who has requested and entered the change (HL7 v2.5.1 section 10.6.1).
+  const person = author === undefined ? IVR : [author.name, author.displayName];
   const start = dialect.timestamps.format(slot.startWallMs);
   return {
     type: ['SRM', CHANGE_EVENTS[kind], 'SRM_S01'],
@@ -113,8 +119,8 @@ export function buildChange(writeId: string, { kind, patient, slot }: Change, di
         ...(kind === 'book' ? { 1: writeId, 5: slot.id } : { 1: slot.id, 2: slot.id }),
         6: [kind.toUpperCase(), 'Requested by the patient', 'L'],
         11: [start, start],
-        15: IVR,
-        19: IVR,
+        15: person,
+        19: person,
       }),
       patientSegment(patient, dialect),
       ...resourceSegments(slot.department?.code),

@@ -319,7 +319,7 @@ spec('takeover', (it) => {
       openCall({ ...CALL, callId, homeNodeId: 'a', party }, START_WALL_MS + afterMs);
     bench.left = [opened('before', -5000), opened('since', 9000), opened('known', 9000)];
     partner.put('call', 'known', opened('known', 9000));
-    partner.put('takeover', 'a', { generation: 2, note: { atWallMs: START_WALL_MS } });
+    partner.put('takeover', 'a', { generation: 2, adoptedIds: ['before'] });
     await bench.hold('a', 'b', 2);
     await bench.clock.advance(6000);
     assert.equal(bench.calledBack, ['since by b']);

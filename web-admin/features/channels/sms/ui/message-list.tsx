@@ -8,7 +8,6 @@ import type { SmsSettings } from '#cluster/schema/sms.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
-import { codeText } from '#web-admin/ui/i18n.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
@@ -16,6 +15,7 @@ import { column, QueryTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { SMS_READERS, SMS_SENDERS } from '../model/roles.ts';
 import { SendDialog } from './send-dialog.tsx';
+import { problemText } from './problem-text.ts';
 
 export const REFRESH_MS = 5000;
 
@@ -53,7 +53,7 @@ export function MessageList({ settings }: { readonly settings: SmsSettings }): R
     <Space wrap>
       <Badge status={BADGES[current] ?? 'default'} text={t(`smsState.${current}`)} />
       <span className="hint">
-        {codeText(t, 'sendProblem', problem ?? '')}{' '}
+        {problemText(t, problem)}{' '}
         {current === 'waiting' && t('sms.expires', { time: dateTime(expiresWallMs) })}
       </span>
       {maySend && current === 'waiting' && (

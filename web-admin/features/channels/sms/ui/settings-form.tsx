@@ -16,7 +16,7 @@ import {
   type GatewayField,
   type ProviderKind,
 } from '#appliance/business/channels/sms/model/providers.ts';
-import type { SmsSettingsView } from '#appliance/business/channels/sms/schemas.ts';
+import type { CatalogueRow, SmsSettingsView } from '#appliance/business/channels/sms/schemas.ts';
 import { nextId } from '#cluster/base/next-id.ts';
 import type { SmsSettings } from '#cluster/schema/sms.ts';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -50,6 +50,8 @@ const DEFAULTS: Readonly<Partial<Record<GatewayField, string>>> = {
 
 function inputOf(field: GatewayField, kind: ProviderKind): ReactNode {
   if (field === 'port') return <InputNumber precision={0} />;
+  if (field === 'valueLengthMax')
+    return <InputNumber precision={0} placeholder={String(PROVIDERS[kind].valueLengthMax)} />;
   if (field === 'isTls' || field === 'hasCountryCode') return <Switch />;
   if (field === 'callbackSources') return LIST;
   if (field === 'secret') return <Input.Password autoComplete="new-password" />;
@@ -103,7 +105,13 @@ function useTemplates(): SmsSettings['templates'] {
   return Form.useWatch<SmsSettings['templates'] | undefined>('templates', { preserve: true }) ?? [];
 }
 
-function Templates({ saved }: { readonly saved: SmsSettings['templates'] }): ReactNode {
+function Templates({
+  saved,
+  catalogue,
+}: {
+  readonly saved: SmsSettings['templates'];
+  readonly catalogue: readonly CatalogueRow[];
+}): ReactNode {
   const t = useTexts();
   const templates = useTemplates();
   // A campaign may still name a template that is being removed.
@@ -113,6 +121,10 @@ function Templates({ saved }: { readonly saved: SmsSettings['templates'] }): Rea
       { value: OWN_TEMPLATES.includes(id) ? newId : id, use: 'other' },
       ...OWN_TEMPLATES.map((value) => ({ value, use: value })),
     ].map(({ value, use }) => ({ value, label: `${codeText(t, 'smsTemplateUse', use)} (${value})` }));
+  const missing = catalogue.filter(
+    ({ id, text, state }) =>
+      state === 'missing' && !templates.some((one) => one.id === id || one.text === text),
+  );
   return (
     <Form.List name="templates">
       {(rows, { add, remove }) => (
@@ -141,9 +153,19 @@ function Templates({ saved }: { readonly saved: SmsSettings['templates'] }): Rea
               <SmallButton onClick={() => remove(name)}>{t('sms.removeTemplate')}</SmallButton>
             </Row>
           ))}
-          <Button className="gap-below" onClick={() => add({ id: newId })}>
-            {t('sms.addTemplate')}
-          </Button>
+          <Space className="gap-below">
+            <Button onClick={() => add({ id: newId })}>{t('sms.addTemplate')}</Button>
+            {missing.length > 0 && (
+              <Button
+                onClick={() => {
+                  for (const { id, text } of missing)
+                    add({ id, name: codeText(t, 'smsTemplateUse', id), text });
+                }}
+              >
+                {t('sms.addMissing', { count: missing.length })}
+              </Button>
+            )}
+          </Space>
         </>
       )}
     </Form.List>
@@ -188,7 +210,13 @@ function ReportPortal({ hasKey }: { readonly hasKey: boolean }): ReactNode {
   );
 }
 
-export function SettingsForm({ view }: { readonly view: SmsSettingsView }): ReactNode {
+export function SettingsForm({
+  view,
+  catalogue,
+}: {
+  readonly view: SmsSettingsView;
+  readonly catalogue: readonly CatalogueRow[];
+}): ReactNode {
   const t = useTexts();
   const client = useQueryClient();
   const [form] = Form.useForm<SmsSettings>();
@@ -246,7 +274,7 @@ export function SettingsForm({ view }: { readonly view: SmsSettingsView }): Reac
             {LIST}
           </Field>
         </Row>
-        <Templates saved={view.settings.templates} />
+        <Templates saved={view.settings.templates} catalogue={catalogue} />
         <ReportPortal hasKey={view.hasPortalKey === true} />
       </PageForm>
       <TestDialog view={view} isWriting={isTesting} close={() => setTesting(false)} />

@@ -3,15 +3,17 @@ import { Alert, Badge, Card, Flex, Space, Statistic, Tabs } from 'antd';
 import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
-import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { Abilities } from './abilities.tsx';
 import { SecondHalf, SmsTasks } from './callback-token.tsx';
+import { Catalogue } from './catalogue.tsx';
 import { MessageList, REFRESH_MS } from './message-list.tsx';
 import { SettingsForm } from './settings-form.tsx';
+import { problemText } from './problem-text.ts';
 
 const BADGES = {
   up: 'success',
@@ -41,7 +43,7 @@ function Status(): ReactNode {
                   <Badge
                     key={nodeId}
                     status={result === null ? 'warning' : BADGES[result.health]}
-                    text={`${nodeId.toUpperCase()}: ${t(`smsHealth.${result?.health ?? 'silent'}`)} ${codeText(t, 'sendProblem', result?.problem ?? '')}`}
+                    text={`${nodeId.toUpperCase()}: ${t(`smsHealth.${result?.health ?? 'silent'}`)} ${problemText(t, result?.problem)}`}
                   />
                 ))}
               </Space>
@@ -65,6 +67,11 @@ function Status(): ReactNode {
   );
 }
 
+function Unsendable({ count }: { readonly count: number }): ReactNode {
+  const t = useTexts();
+  return count > 0 && <Notice type="warning" title={t('sms.unsendable', { count })} />;
+}
+
 export default function SmsPage(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
@@ -77,6 +84,7 @@ export default function SmsPage(): ReactNode {
             {view.settings.isEnabled ? <Status /> : <Alert type="info" showIcon title={t('sms.disabled')} />}
             {hasRole(account, ...OPERATOR_ROLES) && <SmsTasks view={view} />}
             {view.callback.secondHalf === 'yours' && <SecondHalf done={() => void query.refetch()} />}
+            <Unsendable count={view.catalogue.filter(({ state }) => state !== 'approved').length} />
             <Tabs
               items={[
                 {
@@ -93,8 +101,23 @@ export default function SmsPage(): ReactNode {
                       },
                     ]
                   : []),
+                ...(view.catalogue.length > 0
+                  ? [
+                      {
+                        key: 'catalogue',
+                        label: t('sms.catalogue'),
+                        children: <Catalogue rows={view.catalogue} settings={view.settings} />,
+                      },
+                    ]
+                  : []),
                 ...(hasRole(account, ...OPERATOR_ROLES)
-                  ? [{ key: 'settings', label: t('sms.settings'), children: <SettingsForm view={view} /> }]
+                  ? [
+                      {
+                        key: 'settings',
+                        label: t('sms.settings'),
+                        children: <SettingsForm view={view} catalogue={view.catalogue} />,
+                      },
+                    ]
                   : []),
               ]}
             />

@@ -3,11 +3,11 @@ import { Modal } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { SmsSettingsView } from '#appliance/business/channels/sms/schemas.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { codeText } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { SendDialog } from './send-dialog.tsx';
+import { problemText } from './problem-text.ts';
 
 interface Submitted {
   readonly id: string;
@@ -72,7 +72,7 @@ export function TestDialog(props: {
         <Modal open title={t('smsTest.result')} footer={null} onCancel={() => setTest(undefined)}>
           <Notice
             type={test.state === 'sent' ? 'success' : 'error'}
-            title={`${t(`smsTest.${test.state}`)} ${codeText(t, 'sendProblem', test.problem ?? '')}`}
+            title={`${t(`smsTest.${test.state}`)} ${problemText(t, test.problem)}`}
           />
           {test.state === 'sent' && <Progress id={test.id} view={view} />}
         </Modal>

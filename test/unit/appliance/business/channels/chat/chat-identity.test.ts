@@ -14,7 +14,6 @@ const CODE = {
   step: 'code',
   phone,
   key: 'sent',
-  code: '400997',
   expiresWallMs: NOW_MS,
   attemptsLeft: 3,
 } as const;
@@ -32,7 +31,7 @@ function open(outcome = 'verified') {
       findMobileNumber: (typed: string) => Promise.resolve(typed === '13800138000' ? phone : undefined),
       admit: ({ source }: { source: string }) => Promise.resolve(source === '2001:db8:1' ? undefined : 6),
       check: (key: string, entered: string) =>
-        Promise.resolve(key === 'sent' && entered === CODE.code ? 'right' : 'wrong'),
+        Promise.resolve(key === 'sent' && entered === '400997' ? 'right' : 'wrong'),
       markUsed: () => Promise.resolve(),
     },
     selfService: {
@@ -63,7 +62,7 @@ spec("the chat's identity check", (it) => {
     const { codeRequest, ...progress } = first;
     assert.ok(codeRequest);
     const { key, code } = codeRequest;
-    assert.equal(progress, ask({ ...CODE, key, code, expiresWallMs: NOW_MS + 300_000 }, 'askCode'));
+    assert.equal(progress, ask({ ...CODE, key, expiresWallMs: NOW_MS + 300_000 }, 'askCode'));
     assert.is(codeRequest.phone, phone);
     assert.match(code, /^\d{6}$/);
     assert.is.not(second.codeRequest?.key, key);

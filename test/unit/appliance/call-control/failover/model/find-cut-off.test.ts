@@ -18,17 +18,14 @@ const LEFT = {
   entries: [openEntry({ ...entry, arrivedWallMs: AT_WALL_MS }, AT_WALL_MS)],
 };
 const ALL = ['caller', 'dialled', 'request'];
-const note = (beforeMs: number) => ({ atWallMs: AT_WALL_MS - beforeMs });
 
 cases<readonly [LastTakeover, (readonly string[])?]>(
   'the callers whom the partner has never had',
   ([taken, known = []]) => listIds(findCutOff(LEFT, taken, known)),
   [
     ['all, if it has never taken the address over', [{}], ALL],
-    ['all, if it has adopted none of them, whatever the time', [{ adoptedIds: [], note: note(-500) }], ALL],
-    ['none that it has adopted', [{ adoptedIds: ALL, note: note(9000) }], []],
+    ['all, if it has adopted none of them', [{ adoptedIds: [] }], ALL],
+    ['none that it has adopted', [{ adoptedIds: ALL }], []],
     ['none that a node knows', [{}, ['caller', 'request']], ['dialled']],
-    ['release 1.3: those since its takeover', [{ note: note(2001) }], ALL],
-    ['release 1.3: none within the difference of the clocks', [{ note: note(2000) }], []],
   ],
 );
