@@ -222,6 +222,12 @@ export const PROGRAMME_TABLES = defineTables({
       `CREATE TRIGGER programme_response_update AFTER UPDATE OF answers ON survey_responses
   BEGIN ${queueFigures('VALUES (NEW.contact_id)')}; END`,
     ],
+    85: [
+      // These two have every column of a programme's response rate, which then reads no row of either table.
+      'DROP INDEX follow_up_contacts_enrolment',
+      'CREATE INDEX follow_up_contacts_enrolment ON follow_up_contacts (enrolment_id, state, answer_count, opens_wall_ms, step, channel)',
+      'CREATE INDEX follow_up_enrolments_reach ON follow_up_enrolments (plan_id, id, department)',
+    ],
   },
   tables: {
     callee_reports: {
