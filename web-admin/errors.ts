@@ -469,7 +469,8 @@ export const panelErrors = defineErrors({
   PANEL_APPROVAL_REQUIRED: {
     message:
       'two-person rule: request {approvalId} is waiting for another person with one of these roles: {roles}',
-    action: 'Once it is approved under Approvals, repeat exactly the same request. Nothing was changed.',
+    action:
+      'Nothing was changed yet. If the response has isKept, the approval applies the change. Otherwise repeat the same request after it.',
     retryable: false,
     status: 409,
     page: {

@@ -20,7 +20,9 @@ import {
 import helmet from 'helmet';
 import { readBeforeClosingIdle } from '#cluster/base/idle-connections.js';
 import { findBrowserId } from './auth/known-browser.js';
+import { PendingChanges } from './auth/pending-changes.js';
 import { acceptFirst } from './http/accept-first.js';
+import { sendTo } from './http/apply-approved.js';
 import { findCookie, guardRoutes, SECURITY_SCHEMES } from './http/access.js';
 import { VIEWERS_AND_API_CLIENTS } from './http/endpoint.js';
 import type { SettingsView } from './site-state/settings-view.js';
@@ -282,10 +284,11 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     void reply.headers(OWN_HEADERS);
     done();
   });
+  const pendingChanges = new PendingChanges(deps, sendTo(server));
   const addAll = async (scope: FastifyInstance): Promise<void> => {
     await addSecurity(scope, deps);
     // This must come after the cookie plugin.
-    guardRoutes(scope, { identity: deps.identity, tokens: deps.identity.options.tokens });
+    guardRoutes(scope, { identity: deps.identity, tokens: deps.identity.options.tokens, pendingChanges });
     await addDescription(scope, options);
     await addPages(scope, options, showStatus);
     await addManual(scope, options);
@@ -305,6 +308,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
       workers,
       userJobs: new UserJobs(deps.identity),
       overload,
+      pendingChanges,
       settings: options.settings,
       listenAddress: options.listenAddress,
       tls: options.tls,

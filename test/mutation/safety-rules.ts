@@ -218,6 +218,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'appliance/key-vault/access/',
       'web-admin/auth/approval-state.ts',
       'web-admin/auth/approvals.ts',
+      'web-admin/auth/model/change-outcome.ts',
     ],
   },
   retention: {

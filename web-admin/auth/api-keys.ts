@@ -34,6 +34,11 @@ export function findApiClient(
   const keyHash = hashApiKey(key);
   const account = cache.accounts.find((one) => one.keyHash === keyHash);
   if (account === undefined || account.isDisabled || !isApiClient(assignedRolesOf(account))) return undefined;
+  return sessionOf(account, nowMs);
+}
+
+/** Returns a session that no login has opened. */
+export function sessionOf(account: Session['account'], nowMs: number): Session {
   const { accountId } = account;
   // The session ID is the account ID. Removing the key revokes the account's sessions, which also ends its open
   // streams.

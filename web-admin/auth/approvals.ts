@@ -222,7 +222,7 @@ export function isUsable(identity: Identity, request: ApprovalRecord): boolean {
 
 /**
  * Runs `work` if a second person has approved exactly this request of this account, and uses up the approval unless
- * `work` fails. Otherwise files the request, which the user repeats after its approval. Validate the input first.
+ * `work` fails. Otherwise files the request, which is repeated after its approval. Validate the input first.
  * Anything that runs, loads, mounts or connects to the input belongs in `work`, also if it is only a test (ADR 139).
  * @throws PANEL_APPROVAL_REQUIRED, PANEL_NOT_ALLOWED
  */

@@ -1,6 +1,8 @@
 /** Authentication and authorisation. Access is decided from the request headers, before the body is read. */
 import type {} from '@fastify/cookie';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import { PASS_HEADER } from './apply-approved.js';
+import type { PendingChanges } from '../auth/pending-changes.js';
 import type { Access } from './endpoint.js';
 import { panelErrors } from '../errors.js';
 import type { Identity, Session } from '../auth/identity.js';
@@ -106,6 +108,7 @@ export function isAllowed(access: Access, roles: readonly string[]): boolean {
 export interface AccessOptions {
   readonly identity: Identity;
   readonly tokens: SessionTokens;
+  readonly pendingChanges: Pick<PendingChanges, 'findSession'>;
 }
 
 function bearerOf({ headers }: FastifyRequest): string | undefined {
@@ -120,10 +123,12 @@ function findApiKey(access: Access, request: FastifyRequest): string | undefined
 async function authenticate(
   access: Access,
   reply: FastifyReply,
-  { identity, tokens }: AccessOptions,
+  { identity, tokens, pendingChanges }: AccessOptions,
 ): Promise<Session | undefined> {
   const { request } = reply;
   if (access === 'twoFactor') return identity.findPendingLogin(findCookie(request, 'twoFactor'));
+  const pass = request.headers[PASS_HEADER];
+  if (typeof pass === 'string') return pendingChanges.findSession(pass);
   const key = findApiKey(access, request);
   if (key !== undefined) return identity.findApiClient(key);
   const token = findCookie(request, 'session');

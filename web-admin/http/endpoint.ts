@@ -107,6 +107,10 @@ export const ErrorResponse = Type.Object({
     retryAfterSeconds: Type.Optional(Type.Integer()),
     /** With PANEL_APPROVAL_REQUIRED, the request that is waiting, unless it already has a reason. */
     unexplainedApprovalId: Type.Optional(Type.String()),
+    /** With PANEL_APPROVAL_REQUIRED: the approval will apply the change, so the request need not be repeated. */
+    isKept: Type.Optional(Type.Boolean()),
+    /** With `isKept`. */
+    approvalId: Type.Optional(Type.String()),
   }),
 });
 

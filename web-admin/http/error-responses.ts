@@ -23,7 +23,7 @@ type Fields = NonNullable<ErrorBody['fields']>;
 
 function bodyOf(error: OperatingError, fields?: Fields): { readonly error: ErrorBody } {
   const { code, message, action, retryable, details } = error;
-  const { seconds, unexplainedApprovalId } = details;
+  const { seconds, unexplainedApprovalId, isKept, approvalId } = details;
   return {
     error: {
       code,
@@ -32,6 +32,7 @@ function bodyOf(error: OperatingError, fields?: Fields): { readonly error: Error
       retryable,
       ...(fields === undefined ? {} : { fields: fields.map(splitHint) }),
       ...(typeof unexplainedApprovalId === 'string' ? { unexplainedApprovalId } : {}),
+      ...(isKept === true && typeof approvalId === 'string' ? { isKept, approvalId } : {}),
       ...(typeof seconds === 'number' ? { retryAfterSeconds: seconds } : {}),
     },
   };

@@ -17,6 +17,7 @@ import type { PromptFiles } from '#ops/backup/backup-file.js';
 import type { BackupHost } from '#ops/backup/backup-host.js';
 import type { PackFolder } from '#ops/speech/pack-folder.js';
 import { securityOf } from './access.js';
+import { handleWrite } from './apply-approved.js';
 import { findShapeProblem } from './body-shape.js';
 import { findEditedRevision } from './edited-revision.js';
 import { ErrorResponse, type Access, type Endpoint, type Priority } from './endpoint.js';
@@ -25,6 +26,7 @@ import { saveUnlessChanged } from './save-unless-changed.js';
 import { addWebhook } from './webhook.js';
 import type { SettingsView } from '../site-state/settings-view.js';
 import type { Identity, Session } from '../auth/identity.js';
+import type { PendingChanges } from '../auth/pending-changes.js';
 import type { CommandsPort } from '../site-state/commands-port.js';
 import type { LiveMonitor, PeersPort } from '../site-state/live-monitor.js';
 import type { PanelStatus } from '../site-state/panel-status.js';
@@ -92,6 +94,7 @@ export interface RouteParts extends PanelDependencies {
   readonly workers: Workers;
   readonly userJobs: UserJobs;
   readonly overload: Overload;
+  readonly pendingChanges: PendingChanges;
   readonly settings: SettingsView;
   readonly listenAddress?: string | undefined;
   readonly tls?: { readonly key: string; readonly cert: string } | undefined;
@@ -198,7 +201,10 @@ function readNumbers(part: unknown, schema: Endpoint['query']): void {
   }
 }
 
-type RegistryParts = Pick<RouteParts, 'clock' | 'identity' | 'overload' | 'store' | 'userJobs'>;
+type RegistryParts = Pick<
+  RouteParts,
+  'clock' | 'identity' | 'overload' | 'pendingChanges' | 'store' | 'userJobs'
+>;
 
 export class RouteRegistry {
   readonly #server: FastifyInstance;
@@ -237,8 +243,12 @@ export class RouteRegistry {
         const problem = isChecked ? findShapeProblem(request.body) : undefined;
         done(problem === undefined ? undefined : requestErrors.PANEL_BAD_REQUEST({ problem }));
       },
-      handler: (_request, reply) => {
-        const work = () => this.#handle(url, endpoint, this.#requestOf(key, endpoint, reply, given));
+      handler: ({ session }, reply) => {
+        const handle = () => this.#handle(url, endpoint, this.#requestOf(key, endpoint, reply, given));
+        const work = () =>
+          method === 'GET' || session === undefined
+            ? handle()
+            : handleWrite(this.#parts.pendingChanges, session.account.accountId, reply, handle);
         return priority === 'essential' ? work() : this.#inTurn(priority, reply, work);
       },
     };

@@ -571,7 +571,16 @@ function approvalsOf(records: readonly ApprovalRecord[], nowWallMs: number): Sit
       const { approvalId, kind, requestedBy } = record;
       const [, ...authorIds] = partiesOf(record);
       const state = approvalStateOf(record, nowWallMs);
-      return { approvalId, kind, requestedBy, state, ...(authorIds.length > 0 && { authorIds }) };
+      const { page, outcome } = record.details;
+      return {
+        approvalId,
+        kind,
+        requestedBy,
+        state,
+        ...(authorIds.length > 0 && { authorIds }),
+        ...(page !== undefined && { page }),
+        ...(outcome !== undefined && { outcome }),
+      };
     });
 }
 

@@ -457,6 +457,10 @@ export const SiteSnapshotView = frozen(
           }),
         ),
         state: Type.String({ description: 'pending, approved, refused or expired' }),
+        page: Type.Optional(Type.String({ description: 'The page on which a change was requested.' })),
+        outcome: Type.Optional(
+          Type.String({ description: 'Of an approved change: applied, lapsed or failed.' }),
+        ),
       }),
       {
         description:

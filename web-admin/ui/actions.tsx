@@ -61,7 +61,8 @@ export function useAction(options: Options & { readonly errorSeconds?: number } 
   const { message } = App.useApp();
   return useSending((error) => {
     const fixes = (error.body.fields ?? []).map((field) => fixText(language, field));
-    void message.error([errorText(t, error), ...fixes].join(' '), options.errorSeconds);
+    const show = error.body.code === 'PANEL_APPROVAL_REQUIRED' ? message.info : message.error;
+    void show([errorText(t, error), ...fixes].join(' '), options.errorSeconds);
   }, options);
 }
 

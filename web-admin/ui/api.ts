@@ -133,6 +133,7 @@ async function sendOnce(
       credentials: 'same-origin',
       headers: {
         'x-wardline': '1',
+        ...(method === 'GET' ? {} : { 'x-wardline-page': /[\w-]+/.exec(window.location.hash)?.[0] ?? '' }),
         ...(jobId === undefined ? {} : { 'x-wardline-job': jobId }),
         ...(revision === undefined ? {} : { 'x-wardline-revision': revision }),
         ...(toleratesLag() ? { 'x-wardline-read': 'replica' } : {}),

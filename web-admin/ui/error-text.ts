@@ -6,6 +6,7 @@ import { toApiError } from './api.ts';
 /** Returns the translated error, or undefined if only the server's English message is available. */
 export function knownErrorText(t: Texts, body: ErrorBody): string | undefined {
   const { code, message, action, retryAfterSeconds = 1 } = body;
+  if (body.isKept === true) return t('common.awaitsApproval');
   const known = codeText(t, 'error', code, { message, action, seconds: retryAfterSeconds });
   return known === code ? undefined : known;
 }

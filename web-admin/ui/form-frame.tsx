@@ -2,10 +2,11 @@
 import { Button, Flex, Form, Modal, type FormInstance } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useSubmission, type Submission } from './actions.tsx';
-import { findDraft, keepUntilApproved } from './approval-draft.ts';
+import { toApiError } from './api.ts';
 import { SubmitButton } from './buttons.tsx';
 import { useTexts } from './i18n.tsx';
 import { useLeaveWarning } from './leave-warning.ts';
+import { useLivePart } from './live.ts';
 
 interface FrameProps<T extends object> {
   readonly title: string;
@@ -13,8 +14,6 @@ interface FrameProps<T extends object> {
   /** That of the settings from which `initial` is taken. `send` gets the one with which the dialog was opened. */
   readonly revision?: string | undefined;
   readonly send: (values: T, revision: string) => Promise<unknown>;
-  /** For a change that needs an approval: the name under which the browser keeps the input until then. */
-  readonly draft?: string;
   /** Closes the dialog. Also called after a successful save. */
   readonly close: () => void;
   /** Called instead of `close` after a successful save. */
@@ -45,7 +44,7 @@ export function useGuardedSubmission(
       submission.send(
         () =>
           work().catch((error: unknown) => {
-            setChanged(true);
+            setChanged(toApiError(error).body.isKept !== true);
             throw error;
           }),
         done,
@@ -56,16 +55,12 @@ export function useGuardedSubmission(
 
 /** A form in a dialog. */
 export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
-  const { title, initial = {}, draft, close, saveText, width = 520, extra, children } = props;
+  const { title, initial = {}, close, saveText, width = 520, extra, children } = props;
   const t = useTexts();
   const [own] = Form.useForm<T>();
   const form = props.form ?? own;
   const { isBusy, notice, send, onValuesChange } = useGuardedSubmission(form);
   const [revision = ''] = useState(props.revision);
-  const save = (values: T): Promise<unknown> => {
-    const request = props.send(values, revision);
-    return draft === undefined ? request : keepUntilApproved(draft, initial, values, request);
-  };
   return (
     <Modal
       open
@@ -96,10 +91,10 @@ export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
       <Form
         form={form}
         layout="vertical"
-        initialValues={draft === undefined ? initial : { ...initial, ...findDraft(draft, initial) }}
+        initialValues={initial}
         onValuesChange={onValuesChange}
         onFinish={(values: T) => {
-          send(() => save(values), props.onSaved ?? close);
+          send(() => props.send(values, revision), props.onSaved ?? close);
         }}
       >
         {children}
@@ -139,11 +134,27 @@ export function PageForm<T extends object>(props: PageFormProps<T>): ReactNode {
   const [edited, setEdited] = useState(version);
   const [loaded] = useState(new Map<number, object>());
   loaded.set(version, initial);
+  // An approval saves the form's own values as the next version.
+  const [awaitedId, setAwaitedId] = useState<string>();
+  const isApplied = useLivePart(
+    ({ snapshot }) =>
+      snapshot?.approvals.find(({ approvalId }) => approvalId === awaitedId)?.outcome === 'applied',
+  );
+  if (isApplied) {
+    setAwaitedId(undefined);
+    setEdited(edited + 1);
+  }
   const submit = async (values: T): Promise<void> => {
     const textOf = (settings: object = {}): string =>
       JSON.stringify(Object.keys(values).map((field): unknown => Reflect.get(settings, field)));
     const isUnchanged = loaded.has(edited) && textOf(loaded.get(edited)) === textOf(initial);
-    setEdited((await save(values, isUnchanged ? version : edited)).version);
+    const base = isUnchanged ? version : edited;
+    const saved = await save(values, base).catch((error: unknown) => {
+      setEdited(base);
+      setAwaitedId(toApiError(error).body.approvalId);
+      throw error;
+    });
+    setEdited(saved.version);
     await reload();
   };
   return (

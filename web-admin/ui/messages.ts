@@ -175,6 +175,10 @@ export const shellMessages = {
     zh: '页面显示异常，通话不受影响。',
   },
 
+  'common.awaitsApproval': {
+    en: 'Two-person rule: your request has been submitted, and takes effect as soon as another person approves it. Approvals shows who can. You may leave this page.',
+    zh: '双人规则：申请已提交，经另一人批准后立即生效。“审批”页列有可批准的角色。现在可以离开此页面。',
+  },
   'error.NO_ANSWER': {
     en: 'No node is reachable. Retrying automatically.',
     zh: '无法连接任何节点，正在自动重试。',

@@ -23,15 +23,16 @@ export function ErrorNotice({
   const { t, language } = useI18n();
   const { code, message, action, unexplainedApprovalId: approvalId } = error.body;
   const known = knownErrorText(t, error.body);
+  const isWaiting = code === 'PANEL_APPROVAL_REQUIRED';
   return (
     <Alert
-      type={code === 'PANEL_APPROVAL_REQUIRED' ? 'info' : 'error'}
+      type={isWaiting ? 'info' : 'error'}
       showIcon
       role="alert"
       title={known ?? message}
       description={
         <>
-          {known === undefined ? action : null} <span className="code">{code}</span>
+          {known === undefined ? action : null} {!isWaiting && <span className="code">{code}</span>}
           {approvalId !== undefined && <ApprovalReason key={approvalId} approvalId={approvalId} />}
           {(error.body.fields ?? []).map(({ path, problem, ...advice }) => (
             <div key={`${path} ${problem}`}>

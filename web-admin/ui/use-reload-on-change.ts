@@ -1,10 +1,16 @@
 import { useEffect, useRef } from 'react';
 import { useLivePart } from './live.ts';
 
-/** Reloads a list when the approvals in the site snapshot change. */
-export function useReloadOnChange(again: () => void): void {
+/**
+ * Reloads a list when the approvals in the site snapshot change.
+ * @param page Counts only the changes that were requested on this page.
+ */
+export function useReloadOnChange(again: () => void, page?: string): void {
   const waiting = useLivePart(({ snapshot }) =>
-    snapshot?.approvals.map(({ approvalId, state }) => `${approvalId} ${state}`).join(' '),
+    snapshot?.approvals
+      .filter((one) => page === undefined || one.page === page)
+      .map(({ approvalId, state, outcome = '' }) => `${approvalId} ${state} ${outcome}`)
+      .join(' '),
   );
   const seen = useRef(waiting);
   useEffect(() => {

@@ -47,6 +47,19 @@ export const ACCOUNTS_TABLES = defineTables({
 )`,
     ...trackChanges('approvals'),
   ],
+  migrations: {
+    86: [
+      // A request that waits for its approval. With an empty digest, `sealed` is the response of the applied request.
+      `CREATE TABLE pending_changes (
+  approval_id TEXT NOT NULL,
+  digest TEXT NOT NULL,
+  sealed TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  claim TEXT,
+  claimed_wall_ms INTEGER,
+  PRIMARY KEY (approval_id, digest))`,
+    ],
+  },
   tables: {
     accounts: {
       content: { authority: 'sealed' },
@@ -98,6 +111,13 @@ export const ACCOUNTS_TABLES = defineTables({
         merge: greatest((row) => [row['before_wall_ms']]),
         window: { ms: DAY_MS, sql: 'before_wall_ms >= ?', timeOf: (row) => Number(row['before_wall_ms']) },
       },
+    },
+    pending_changes: {
+      content: 'data',
+      retention: { expire: [{ days: 2, after: 'wall_ms' }] },
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: ['pending_changes.sealed'],
     },
     refresh_tokens: {
       content: 'data',

@@ -317,10 +317,8 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
     await page.getByLabel('Allowed websites').fill('https://www.hospital.example');
     await page.getByLabel('Reverse proxies').fill('10.20.0.8');
     await page.getByRole('button', { name: 'Save' }).click();
-    await page.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
+    await page.getByText(/^(Two-person rule:|双人规则：).*(submitted|已提交)/).waitFor();
     await approvePending(panel);
-    await page.getByRole('button', { name: 'Save' }).click();
-    await page.getByText('Saved.').waitFor();
     assert.equal((await readChatSettings(node.admin)).settings.allowedOrigins, [
       'https://www.hospital.example',
     ]);

@@ -46,7 +46,7 @@ spec('the SMS page', { deadlineMs: 120_000 }, (it) => {
     await page.getByLabel('状态报告队列').fill(CLOUD_QUEUES.receiptQueue);
     await field('服务商模板代码').fill('SMS_1001');
     await click(/保\s?存$/);
-    await page.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
+    await page.getByText(/^(Two-person rule:|双人规则：).*(submitted|已提交)/).waitFor();
     await approvePending(panel);
     await click(/保\s?存$/);
     await page.getByText('5 秒内在所有节点生效').waitFor();
@@ -95,8 +95,16 @@ spec('the SMS page', { deadlineMs: 120_000 }, (it) => {
     await page.getByLabel('回复：号码参数名').fill('mobile');
     const save = () => page.getByRole('button', { name: /保\s?存$/ }).click();
     await save();
-    await page.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
+    await page.getByText(/^(Two-person rule:|双人规则：).*(submitted|已提交)/).waitFor();
+    await page.getByText('本页有更改正在等待审批').click();
+    await page.getByRole('button', { name: /撤\s?回/ }).waitFor();
+    await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/sms-waiting.png` });
     await approvePending(panel);
+    await page.getByText('本页有更改正在等待审批').waitFor({ state: 'detached' });
+    assert.is((await readSmsSettings(scene.a.admin)).settings.gateway.replyFromName, 'mobile');
+
+    // The form goes on from the version that the approval has saved.
+    await page.getByLabel('每秒').fill('7');
     await save();
     await page.getByText('5 秒内在所有节点生效').waitFor();
     await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/sms-http.png`, fullPage: true });

@@ -42,7 +42,7 @@ spec("the hospital's models in the panel", { deadlineMs: 120_000 }, (it, before)
       await page.getByRole('switch', { name }).click();
     const save = () => page.getByRole('button', { name: /保\s*存/ }).click();
     await save();
-    await page.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
+    await page.getByText(/^(Two-person rule:|双人规则：).*(submitted|已提交)/).waitFor();
     await approvePending(panel);
     await save();
 

@@ -55,10 +55,8 @@ spec("a patient's report in a browser", { deadlineMs: 120_000 }, (it) => {
     await page.locator('form').getByText(new URL(scene.a.url).origin).waitFor();
     await page.getByRole('group', { name: 'Laboratory' }).getByLabel('Patients may read these').check();
     await click(page, 'Save');
-    await page.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
+    await page.getByText(/^(Two-person rule:|双人规则：).*(submitted|已提交)/).waitFor();
     await approvePending(pages.panel);
-    await click(page, 'Save');
-    await page.getByText('Saved. It applies at once.').waitFor();
     assert.is(pages.panel.store.entries.filter(({ action }) => action === 'reportKindReleased').length, 1);
 
     const chat = await page

@@ -53,7 +53,7 @@ spec('what one person may not do alone', { deadlineMs: 120_000 }, (it, before) =
       await page.getByRole('button', { name: 'OK', exact: true }).click();
     };
     await replace();
-    await page.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
+    await page.getByText(/^(Two-person rule:|双人规则：).*(submitted|已提交)/).waitFor();
     await approvePending(panel);
     await replace();
     const shown = await page.getByRole('dialog').getByText('/api/sms/callback?token=').innerText();

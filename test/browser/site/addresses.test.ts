@@ -39,7 +39,7 @@ spec('the IP addresses page', (it) => {
       await submit();
       await page.getByText('须将呼叫送至 10.20.0.11, 10.20.0.12').waitFor();
       await submit();
-      await page.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
+      await page.getByText(/^(Two-person rule:|双人规则：).*(submitted|已提交)/).waitFor();
       await shoot('review-zh');
 
       // The input survives the wait for the approval, and a reload.

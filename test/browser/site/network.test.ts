@@ -30,7 +30,7 @@ spec('the Network page', (it) => {
       // The last source is not ended with Enter, and must count too.
       await page.locator('#openings_0_sources').pressSequentially('10.30.0.5,10.30.1.0/24');
       await apply();
-      await page.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
+      await page.getByText(/^(Two-person rule:|双人规则：).*(submitted|已提交)/).waitFor();
       await page.screenshot({ path: `${SHOTS}/network-form.png` });
 
       await approvePending(panel);

@@ -33,7 +33,8 @@ spec('site-wide settings', (it) => {
     const apply = () => page.click('.ant-modal-footer .ant-btn-primary');
     const askForApproval = async (): Promise<void> => {
       await apply();
-      await dialog.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
+      await dialog.getByText(/^(Two-person rule:|双人规则：).*(submitted|已提交)/).waitFor();
+      // This panel has no store in which to keep the request, so it is left to the requester.
       await approvePending(panel);
     };
     const addFile = async (buffer: Buffer): Promise<void> => {
@@ -75,16 +76,12 @@ spec('site-wide settings', (it) => {
     await page.locator('.ant-select-item-option:visible').first().click();
     await page.locator('#groups_0_roles').blur();
     await askForApproval();
+    await apply();
+    await page.locator('.small-setting').getByText(ldap.groups[1]!.group).waitFor();
     await pages.goTo('approvals');
     await page.getByText(`组 "${ldap.groups[1]!.group}" → 运维`).waitFor();
     await page.getByText(`查询账号 DN "${ldap.readerDn}"`).waitFor();
     await pages.goTo('hospital-login');
-    await page.reload();
-    await press(/^配\s?置$/);
-    assert.equal([await page.inputValue('#readerDn'), await page.inputValue('#secret')], [ldap.readerDn, '']);
-    await page.fill('#secret', ldap.secret);
-    await apply();
-    await page.locator('.small-setting').getByText(ldap.groups[1]!.group).waitFor();
 
     // A rebuilt site has the store, but new machines.
     await leaveUnrestored(panel, {

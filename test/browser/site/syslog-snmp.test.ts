@@ -47,9 +47,6 @@ spec('syslog, SNMP and the end of support in the browser', { deadlineMs: 120_000
     assert.match(await (await refused).text(), /PANEL_APPROVAL_REQUIRED/);
 
     await page.locator('.ant-modal .ant-alert').first().waitFor();
-    await page.click('.ant-modal-close');
-    await page.getByRole('button', { name: '设置 SNMP 用户' }).click();
-    assert.is(await page.inputValue('#user'), 'nms');
     assert.not.match(await page.evaluate<string>('JSON.stringify(localStorage)'), 'long-enough');
   });
 });

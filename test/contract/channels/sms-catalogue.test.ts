@@ -4,6 +4,7 @@ import { composeText } from '#appliance/business/channels/sms/compose-sms.js';
 import {
   addCallbackToken,
   listMessages,
+  readRefusedTemplates,
   readSmsSettings,
   saveSmsSettings,
   smsSettings,
@@ -25,7 +26,7 @@ import { openTestStore } from '#test/support/store/test-store.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const HOST = '127.0.0.1';
-const ADDRESS = 'https://m.hospital.example';
+const LINK = { publicUrl: 'https://m.hospital.example' };
 const TENCENT = {
   kind: 'tencent',
   account: 'a',
@@ -96,7 +97,8 @@ async function setUp(t: TestContext, provider: Provider) {
   const more = { signature: CLOUD_SIGNATURE, templates: [] };
   const scene = await SmsScene.open(t, store, { ...provider.gateway, callbackSources: [HOST] }, more);
   await addCallbackToken(scene.a.admin, 'test');
-  const readRows = async () => describeCatalogue(await smsSettings.read(scene.a.admin), ADDRESS);
+  const readRows = async () =>
+    describeCatalogue(await smsSettings.read(scene.a.admin), LINK, await readRefusedTemplates(scene.a.admin));
   const rows = await readRows();
   assert.equal([...new Set(rows.map(({ state }) => state))], ['missing']);
   await scene.configure({ templates: approveAll(provider, rows) });
@@ -106,8 +108,8 @@ async function setUp(t: TestContext, provider: Provider) {
 /** @returns The texts that Wardline has stored as sent. */
 async function sendAll(scene: SmsScene, hasTemplates: boolean): Promise<string[]> {
   const active = await smsSettings.read(scene.a.admin);
-  const drafts = listEntries(active, ADDRESS).flatMap(({ id, isNamed, drafts: draft }) =>
-    draft(isNamed && hasTemplates ? id : undefined),
+  const drafts = listEntries(active, LINK).flatMap(({ templateId, drafts: draft }) =>
+    draft(hasTemplates ? templateId : undefined),
   );
   const messages = drafts.map((draft, at) => ({
     ...draft,
@@ -143,6 +145,28 @@ spec('the catalogue of SMS templates', { deadlineMs: 60_000 }, (it, before) => {
       ])
         assert.match(texts.join('\n'), wanted);
     });
+
+  it('marks a template whose code the provider has refused, until it accepts one', async (t) => {
+    const provider = await openAliyun(t);
+    const { scene, readRows } = await setUp(t, provider);
+    const rows = await readRows();
+    const sendTest = async (wanted: string[]) => {
+      await scene.a.panel('sendSmsNow', {
+        purpose: 'test',
+        ...draftSms('13800138000', {}, 'urgency-emergency'),
+      });
+      const listRefused = async () =>
+        (await readRows()).flatMap(({ id, state }) => (state === 'refused' ? id : []));
+      await waitFor(
+        `[${wanted.join()}] is refused`,
+        async () => String(await listRefused()) === String(wanted),
+      );
+    };
+    provider.approve(new Map());
+    await sendTest(['urgency-emergency']);
+    approveAll(provider, rows);
+    await sendTest([]);
+  });
 
   it('is sent in full through a carrier, which needs no templates', async (t) => {
     const centre = new CmppCentre(3);

@@ -143,7 +143,11 @@ spec('two users of one settings form', { deadlineMs: 60_000 }, (it, before) => {
     const headers = { 'x-wardline': '1', cookie: await panel.logIn(['operations', 'dutyManager']) };
     const duties = { departments: [], skills: [], takesEmergencies: true };
     for (const [method, url, payload] of [
-      ['PUT', '/api/ticket-settings', { targets: targets.map((one: object) => ({ ...one, responseMinutes: 7 })) }],
+      [
+        'PUT',
+        '/api/ticket-settings',
+        { targets: targets.map((one: object) => ({ ...one, responseMinutes: 7 })) },
+      ],
       ['POST', '/api/staff/seats/8001', duties],
     ] as const) {
       const response = await panel.server.inject({ method, url, headers, payload });

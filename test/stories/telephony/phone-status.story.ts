@@ -50,5 +50,12 @@ story(
     await lab.phones.command({ do: 'policy', agent: '8011', policy: { kind: 'ring' } });
     await site.answer(phone, await site.dial(MAIN_NUMBER, '13800132222'));
     await until([otherNode]);
+
+    const statuses = await (await site.panel('operations')).get<readonly NodeStatus[]>('devices/status');
+    const own = [site.addressOf(otherNode), ...site.box.site.nodes.map((node) => node.address)];
+    assert.equal(
+      listSourceCauses(statuses).filter((cause) => own.includes(cause.address!)),
+      [],
+    );
   },
 );

@@ -8,7 +8,7 @@ export async function setPublicAddress(pages: PagesBrowser, address: string): Pr
   await pages.goTo('public-address');
   await page.locator('#address_publicUrl').fill(address);
   await save();
-  await page.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
+  await page.getByText(/^(Two-person rule:|双人规则：).*(submitted|已提交)/).waitFor();
   await approvePending(panel);
   await save();
   await page.locator('#address .ant-descriptions').getByText(new URL(address).origin).first().waitFor();

@@ -48,7 +48,7 @@ export type ApprovalKind = KindOf<TextKey>;
 
 export interface ApprovalRule {
   readonly category: ApprovalCategory;
-  /** A supervisor cannot open the list of approvals, and learns the decision by repeating the request. */
+  /** A supervisor cannot open the list of approvals, and sees the decision on the page of its subject. */
   readonly requesters: readonly (ApprovalRole | 'supervisor')[];
   /** Those of the category; see `inCategory`. The requester never may approve, regardless of role. */
   readonly approvers: readonly ApprovalRole[];
@@ -56,8 +56,10 @@ export interface ApprovalRule {
   readonly about?: string;
   /** The description stored in the record. The pages show a translated text instead. */
   readonly summary: (subject: string) => string;
-  /** The action's route calls `withApproval` (../approvals.ts), and the requester repeats the request once approved. */
+  /** The action's route calls `withApproval` (../approvals.ts), and its request is repeated once it is approved. */
   readonly isRepeated?: true;
+  /** The approval repeats it (../pending-changes.ts). Otherwise the requester does, who needs the response. */
+  readonly isApplied?: boolean;
   /** For a repeated action: the first founder needs no approval while the site is in set-up mode. */
   readonly isAllowedInSetUp?: true;
   /** A link to the page at `#/<route>/<subject>`, on which the approver can inspect the subject. */
@@ -66,13 +68,14 @@ export interface ApprovalRule {
 
 export type ApprovalRules = Readonly<Partial<Record<ApprovalKind, ApprovalRule>>>;
 
-/** An operator's change of a setting, which the operator saves again once it is approved. */
+/** An operator's change of a setting, which takes effect when it is approved. */
 export function settingRule(category: ApprovalCategory, summary: ApprovalRule['summary']): ApprovalRule {
   return {
     requesters: OPERATOR_ROLES,
     ...inCategory(category),
     summary,
     isRepeated: true,
+    isApplied: true,
     isAllowedInSetUp: true,
   };
 }

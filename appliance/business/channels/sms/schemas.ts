@@ -46,8 +46,9 @@ export const CatalogueRow = Type.Object({
   isOwn: Type.Boolean({ description: "A further template of the site's." }),
   text: Type.String(),
   providerText: Type.String({ description: "With the variables as the provider's console writes them." }),
-  state: Type.Enum(['approved', 'missing', 'tooLong'], {
-    description: "tooLong: a real value can exceed the provider's limit for one variable.",
+  state: Type.Enum(['approved', 'missing', 'refused', 'tooLong'], {
+    description:
+      "refused: the provider has refused its latest message. tooLong: a real value can exceed the provider's limit for one variable.",
   }),
 });
 export type CatalogueRow = Static<typeof CatalogueRow>;

@@ -36,10 +36,16 @@ import { abilitiesOf, type ActiveSettings } from './sms-settings.js';
 export interface CatalogueEntry {
   readonly id: string;
   readonly text: string;
-  /** @param templateId The entry's ID, if the site has such a template. */
+  /** @param templateId That of the entry, if the site has such a template. */
   readonly drafts: (templateId: string | undefined) => readonly SmsDraft[];
   /** The site's template with this ID replaces the wording. Any other entry is found by its wording. */
-  readonly isNamed?: true;
+  readonly templateId?: string | undefined;
+}
+
+/** The settings of programmes' links. */
+interface Link {
+  readonly publicUrl?: string | undefined;
+  readonly templateId?: string | undefined;
 }
 
 const NUMBER = '+8613800138000';
@@ -64,7 +70,7 @@ const LONGEST: Readonly<Record<string, string>> = {
 };
 
 /** Lists what a site sends whatever its campaigns are. */
-export function listEntries(active: ActiveSettings, linkAddress?: string): readonly CatalogueEntry[] {
+export function listEntries(active: ActiveSettings, link: Link = {}): readonly CatalogueEntry[] {
   const { gateway } = active.settings;
   const hasReplies = abilitiesOf(active).includes('replies');
   const asked = (text: string): string => (hasReplies ? text : withoutPrompts(text));
@@ -77,7 +83,7 @@ export function listEntries(active: ActiveSettings, linkAddress?: string): reado
   const code = (id: string, text: string, digits: number = CODE_DIGITS.short): CatalogueEntry => ({
     id,
     text,
-    isNamed: true,
+    templateId: id,
     drafts: (templateId) => [draftCode(NUMBER, '8'.repeat(digits), text, templateId)],
   });
   const longCode =
@@ -104,7 +110,7 @@ export function listEntries(active: ActiveSettings, linkAddress?: string): reado
       drafts: () => [draftChoice(NUMBER, answer, { letter: 'a', label: LABEL })],
     })),
   ];
-  const invitation = `{name}您好，医院想了解您的近况，请打开 ${linkAddress?.replace(/\/$/, '') ?? ''}/f/{code} 告诉我们。`;
+  const invitation = `{name}您好，医院想了解您的近况，请打开 ${link.publicUrl?.replace(/\/$/, '') ?? ''}/f/{code} 告诉我们。`;
   return [
     ...(gateway.isOneWay === true ? [] : answers),
     code(CODE_TEMPLATE, CODE_TEXT),
@@ -114,15 +120,20 @@ export function listEntries(active: ActiveSettings, linkAddress?: string): reado
     {
       id: CHANGE_TEMPLATE,
       text: '您{date} {time}的门诊{change}。如有疑问，请致电医院。',
-      isNamed: true,
+      templateId: CHANGE_TEMPLATE,
       drafts: (templateId) => [draftSms(NUMBER, wordChange('book', SLOT, 'Asia/Shanghai'), templateId)],
     },
-    { ...filled(NOTICE_TEMPLATE, asked(writeNoticeSms([])), VISIT), isNamed: true },
+    { ...filled(NOTICE_TEMPLATE, asked(writeNoticeSms([])), VISIT), templateId: NOTICE_TEMPLATE },
     filled('surge-end', END_MESSAGE, {}),
     filled('reminder', reminder, VISIT),
     filled('reminder-correction', CORRECTION_PREFIX + reminder, VISIT),
-    ...(linkAddress !== undefined && PROVIDERS[gateway.kind].allowsLinkCode
-      ? [filled('follow-up', invitation, { name: '*芳', code: 'x'.repeat(8) })]
+    ...(link.publicUrl !== undefined && PROVIDERS[gateway.kind].allowsLinkCode
+      ? [
+          {
+            ...filled('follow-up', invitation, { name: '*芳', code: 'x'.repeat(8) }),
+            templateId: link.templateId,
+          },
+        ]
       : []),
   ];
 }
@@ -135,8 +146,15 @@ function writeForProvider(text: string, isNumbered: boolean): string {
   return fillVariables(text, Object.fromEntries(names));
 }
 
-/** Returns Wardline's templates and then the site's other approved ones. It is empty unless the provider needs templates. */
-export function describeCatalogue(active: ActiveSettings, linkAddress?: string): CatalogueRow[] {
+/**
+ * Returns Wardline's templates and then the site's other approved ones. It is empty unless the provider needs templates.
+ * @param refusals The result of `readRefusedTemplates`.
+ */
+export function describeCatalogue(
+  active: ActiveSettings,
+  link: Link = {},
+  refusals: ReadonlyMap<string, string> = new Map(),
+): CatalogueRow[] {
   const { gateway, templates } = active.settings;
   if (!PROVIDERS[gateway.kind].needsTemplates) return [];
   const lengthMax = valueLengthMaxOf(gateway);
@@ -145,6 +163,7 @@ export function describeCatalogue(active: ActiveSettings, linkAddress?: string):
     const contents = drafts.map((draft) => composeText(draft, active));
     for (const { providerId } of contents) used.add(providerId);
     if (contents.some(({ providerId }) => providerId === undefined)) return 'missing';
+    if (contents.some(({ providerId = '' }) => refusals.has(providerId))) return 'refused';
     return contents.every(({ values = {} }) => areWithin(values, lengthMax)) ? 'approved' : 'tooLong';
   };
   /** A template of the site's may have any variables. */
@@ -159,9 +178,14 @@ export function describeCatalogue(active: ActiveSettings, linkAddress?: string):
     state,
     isOwn,
   });
-  const rows = listEntries(active, linkAddress).map(({ id, text, drafts, isNamed }) => {
-    const saved = isNamed ? templates.find((one) => one.id === id) : undefined;
-    return rowOf(id, text, stateOf(drafts(saved?.id).map((draft) => withSamples(draft, saved?.text))), false);
+  const rows = listEntries(active, link).map(({ id, text, drafts, templateId }) => {
+    const saved = templates.find((one) => one.id === templateId);
+    return rowOf(
+      id,
+      saved?.text ?? text,
+      stateOf(drafts(saved?.id).map((draft) => withSamples(draft, saved?.text))),
+      false,
+    );
   });
   const others = templates.filter(({ providerId }) => providerId !== undefined && !used.has(providerId));
   return [

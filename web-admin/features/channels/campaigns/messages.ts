@@ -302,8 +302,8 @@ export const messages = {
     zh: '自行编写的内容和表格名单须经值班主任或合规专员批准；使用建议内容或短信模板则无需批准。',
   },
   'campaign.needsApproval': {
-    en: 'This campaign has its own wording or an imported list, so a second person must approve it. Start submits the request. Press Start again once it has been approved.',
-    zh: '该任务含自行编写的内容，或使用表格名单，须经第二人批准。点击“开始”提交申请，批准后再次点击即可发送。',
+    en: 'This campaign has its own wording or an imported list, so a second person must approve it. Start submits the request, and the approval starts the campaign.',
+    zh: '该任务含自行编写的内容，或使用表格名单，须经第二人批准。点击“开始”提交申请，批准后任务自动开始。',
   },
   'campaign.unattended': {
     en: 'Running campaigns whose clinics no department has been given',

@@ -84,8 +84,8 @@ export const messages = {
   'chatSignIn.link': { en: 'Link', zh: '跳转链接' },
   'chatSignIn.add': { en: 'Trust a key', zh: '信任公钥' },
   'chatSignIn.addHelp': {
-    en: 'The holder of the private key can chat as any patient, so a second person must approve. The request shows the key’s fingerprint: confirm it with the developer. Save again after the approval.',
-    zh: '私钥的持有者能以任何患者的身份咨询，因此须经第二人审批。申请中列有公钥指纹，请向开发方核对。审批通过后请再次保存。',
+    en: 'The holder of the private key can chat as any patient, so a second person must approve. The request shows the key’s fingerprint: confirm it with the developer.',
+    zh: '私钥的持有者能以任何患者的身份咨询，因此须经第二人审批。申请中列有公钥指纹，请向开发方核对。',
   },
   'chatSignIn.none': {
     en: 'No key is trusted yet. Give the application’s developer the manual’s page “Chat sign-in”, and ask for a public key.',

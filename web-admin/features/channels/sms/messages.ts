@@ -5,8 +5,8 @@ export const messages = {
   'about.sms': { en: 'Send and receive text messages through a gateway.', zh: '通过短信网关收发短信。' },
   'nav.sms': { en: 'SMS', zh: '短信' },
   'sms.help': {
-    en: 'Text messages to and from patients. The counts cover the last 24 hours. A message is retried until it expires, unless its number is at fault.',
-    zh: '发给患者和来自患者的短信。统计为最近 24 小时。除号码本身的问题外，未送达的短信会持续重试直至过期。',
+    en: 'Text messages to and from patients. The counts cover the last 24 hours. A message is retried until it expires, unless its number is at fault or it has no template.',
+    zh: '发给患者和来自患者的短信。统计为最近 24 小时。除号码本身有问题或缺少模板外，未送达的短信会持续重试直至过期。',
   },
   'sms.disabled': {
     en: 'SMS is not enabled. An operator can enter the gateway under “Settings” and enable it.',
@@ -275,6 +275,11 @@ export const messages = {
   'sms.addMissing': { en: 'Add the missing templates ({count})', zh: '添加缺少的模板（{count}）' },
   'smsCatalogue.approved': { en: 'Has a code', zh: '已填写模板代码' },
   'smsCatalogue.missing': { en: 'Not sent until it has a code', zh: '未填写模板代码，无法发送' },
+  'smsCatalogue.refused': {
+    en: 'Refused by the provider. Check its code and variables, and send a test.',
+    zh: '被服务商拒绝。请核对模板代码和变量，再发送测试短信。',
+  },
+  'smsTest.refused': { en: 'Not sent.', zh: '未发送。' },
   'smsCatalogue.tooLong': {
     en: 'A value can exceed {count} characters. Remove that variable, or have the limit raised.',
     zh: '变量内容可能超过 {count} 个字。请去掉该变量，或向服务商申请提高上限。',

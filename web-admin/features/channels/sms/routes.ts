@@ -22,6 +22,7 @@ import {
   getMessageText,
   listMessages,
   listOptOuts,
+  readRefusedTemplates,
   readSmsSettings,
   readTest,
   retireCallbackTokens,
@@ -154,10 +155,14 @@ export const routes = {
       }),
     }),
     async handle({ context, account }) {
-      const { publicUrl } = await readProgrammeSettings(context);
+      const [active, link, refusals] = await Promise.all([
+        smsSettings.read(context),
+        readProgrammeSettings(context),
+        readRefusedTemplates(context),
+      ]);
       const view = {
         ...(await readSmsSettings(context, account.accountId)),
-        catalogue: describeCatalogue(await smsSettings.read(context), publicUrl),
+        catalogue: describeCatalogue(active, link, refusals),
       };
       if (OPERATOR_ROLES.some((role) => account.roles.includes(role))) return view;
       // A gateway's URL may contain a key.

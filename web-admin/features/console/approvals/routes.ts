@@ -136,6 +136,12 @@ function lacksReason({ options }: Identity, { kind, reason }: ApprovalRecord): b
 
 export function setUp(parts: Parts) {
   parts.alerts.addNotices(APPROVAL_NOTICE, () => listWaiting(parts.identity));
+  parts.schedule({
+    name: 'approved-changes',
+    scope: 'site',
+    cron: '*/30 * * * * *',
+    run: () => parts.pendingChanges.applyDue(),
+  });
   /** IDs of the requests whose action is being executed. No other decision on them is accepted meanwhile. */
   const executing = new Set<string>();
   return { executing };
@@ -257,7 +263,11 @@ export function routes(kinds: ApprovalKind[]) {
         if (kind === 'approve') await execute(parts, executing, step.record, by);
         saveApproval(identity, step.record);
         auditDecision(parts, record, by, kind, 'done');
-        return viewApproval(identity, step.record, clock.wallMs());
+        await parts.pendingChanges.apply(record.approvalId).catch((error: unknown) => {
+          parts.log.warn({ err: error }, 'cannot apply an approved change yet');
+        });
+        const decided = identity.options.cache.approvals.find((one) => one.approvalId === record.approvalId);
+        return viewApproval(identity, decided ?? step.record, clock.wallMs());
       },
     }),
   };

@@ -175,7 +175,7 @@ export const goLiveErrors = defineErrors({
     action: 'Select “Check this phone” for one of them on the Phones page.',
     retryable: false,
     page: {
-      zh: '与 {extension} 同型号（{model}）的话机都未通过检测。请在“话机”页对其中一部点击“检测话机”。',
+      zh: '与 {extension} 同型号（{model}）的话机尚未通过检测。请在“话机”页对其中一部点击“检测话机”。',
     },
   },
   GO_LIVE_PHONES_GUESSABLE: {

@@ -380,6 +380,23 @@ export const messages = {
     zh: '此操作须经另一人批准。批准后，可在申请后的 {hours} 小时内执行一次。',
   },
   'approval.approvers': { en: 'Who can decide: {roles}', zh: '可审批的角色：{roles}' },
+  'approval.waitingHere': {
+    en: 'A change on this page is waiting for approval. The page shows the settings that are in force.',
+    zh: '本页有更改正在等待审批，页面显示的是当前生效的设置。',
+  },
+  'approvalOutcome.applied': { en: 'The change is in force.', zh: '更改已生效。' },
+  'approvalOutcome.applying': {
+    en: 'The change is being applied. If this stays for more than three minutes, check the setting on its page.',
+    zh: '正在应用更改。如超过三分钟仍无结果，请到相应页面核对设置。',
+  },
+  'approvalOutcome.lapsed': {
+    en: 'Not applied: the settings have changed since the request. The requester must make the change anew.',
+    zh: '未生效：申请提交后设置已有变动，申请人须重新修改并提交。',
+  },
+  'approvalOutcome.failed': {
+    en: 'Not applied. {cause} The requester can correct a password and save without a new approval.',
+    zh: '未生效。{cause} 申请人可更正密码后直接保存，无需再次审批。',
+  },
   'approval.usable': {
     en: 'The requester can now do this once, on the page where it was requested.',
     zh: '申请人现在可以回到原页面执行一次此操作。',
@@ -404,6 +421,7 @@ export const messages = {
   'refusal.notApproved': { en: 'A second person has not approved it', zh: '尚未经第二人批准' },
   'refusal.reset': { en: 'The account was reset', zh: '账号已被重置' },
   'audit.approvalUsed': { en: 'Approval used', zh: '执行已批准的操作' },
+  'audit.approvalNotApplied': { en: 'Approved change not applied', zh: '已批准的更改未生效' },
   'audit.approvalWaived': { en: 'Done alone during setup', zh: '初始化期间单人操作' },
   'audit.accountVouchedFor': { en: 'Account vouched for', zh: '提交账号确认' },
   'audit.accountConfirmed': { en: 'Account confirmed', zh: '完成账号确认' },

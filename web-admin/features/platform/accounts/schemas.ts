@@ -1,4 +1,5 @@
 /** Shared schemas for accounts and their confirmation. */
+import { CHANGE_OUTCOMES } from '#web-admin/auth/model/change-outcome.js';
 import Type, { type Static } from 'typebox';
 import { nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { AccountView } from '#web-admin/auth/session-view.js';
@@ -30,6 +31,14 @@ export const ApprovalView = Type.Object({
   decidedWallMs: nullable(Type.Number()),
   decisionNote: nullable(Type.String()),
   isUsable: Type.Boolean({ description: 'The requester can now repeat the approved request, once.' }),
+  outcome: Type.Optional(
+    Type.Enum([...CHANGE_OUTCOMES, 'applying'], {
+      description: 'Of an approved change. lapsed: the settings had changed since the request.',
+    }),
+  ),
+  problem: Type.Optional(
+    Type.String({ description: 'The code of the error with which the change has failed.' }),
+  ),
 });
 export type ApprovalView = Static<typeof ApprovalView>;
 

@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'approvalAction.lastAlertChannel': {
+    en: 'Stop sending alarms to {subject}, the last alert channel',
+    zh: '停止向最后一个告警渠道“{subject}”发送告警',
+  },
   'nav.alerts': { en: 'Alerts', zh: '告警通知' },
   'alerts.help': {
     en: 'A critical alarm is recorded and sent after 10 s, a warning after 30 s. It is cleared once it has been absent for 30 s. Messages contain no patient data.',

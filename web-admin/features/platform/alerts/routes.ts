@@ -6,6 +6,8 @@ import { method } from '#cluster/base/contract.js';
 import * as rpc from '#cluster/base/params.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { revisionOf } from '#cluster/base/sha256.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { withApproval } from '#web-admin/auth/approvals.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import { VIEWERS_AND_API_CLIENTS } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
@@ -14,7 +16,7 @@ import type { Channel } from './channels.js';
 import { alertErrors } from './errors.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
-import { isNotice, isSent, tellsApprovers } from './model/alerts.js';
+import { isNotice, isSent, sendsAlarms, tellsApprovers } from './model/alerts.js';
 import { ALERT_ACKNOWLEDGERS, CHANNEL_VIEWERS } from './model/roles.js';
 import {
   AlertQuery,
@@ -92,6 +94,19 @@ function auditDetailOf({
 
 function addressesOf(input: ChannelInput) {
   return input.isEnabled ? { host: input, url: input.url } : {};
+}
+
+/** Runs work after which a channel gets no alarms. If no other channel gets them, it needs a second person. */
+async function silence(
+  { alerts, identity }: Parts,
+  account: AccountRecord,
+  channel: Channel,
+  work: () => Promise<unknown>,
+): Promise<unknown> {
+  await alerts.channels.refresh();
+  const hasOther = alerts.channels.all.some((one) => one.channelId !== channel.channelId && sendsAlarms(one));
+  if (hasOther || !sendsAlarms(channel)) return work();
+  return withApproval(identity, account, { kind: 'lastAlertChannel', subject: channel.name }, work);
 }
 
 const PEER_CONTRACT = {
@@ -173,17 +188,19 @@ export const routes = {
     revision: ({ alerts, params }) => alerts.channels.get(params.channelId).then(revisionOf),
     async handle({ parts, alerts, account, params, body, audit }) {
       await checkDestinations(parts, account, addressesOf(body));
-      await alerts.channels.save(body, await alerts.channels.get(params.channelId));
+      const channel = await alerts.channels.get(params.channelId);
+      const save = () => alerts.channels.save(body, channel);
+      await (sendsAlarms(body) ? save() : silence(parts, account, channel, save));
       audit('alertChannelSaved', body.name, auditDetailOf(body));
     },
   }),
   'DELETE /api/alert-channels/:channelId': route({
-    summary: 'Delete an alert channel',
+    summary: 'Delete an alert channel; the last one that gets alarms needs the approval `lastAlertChannel`',
     access: OPERATOR_ROLES,
     params: ChannelParams,
-    async handle({ alerts, params, audit }) {
+    async handle({ parts, alerts, account, params, audit }) {
       const channel = await alerts.channels.get(params.channelId);
-      await alerts.channels.remove(channel);
+      await silence(parts, account, channel, () => alerts.channels.remove(channel));
       audit('alertChannelDeleted', channel.name);
     },
   }),

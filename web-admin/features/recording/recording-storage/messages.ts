@@ -2,6 +2,10 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'approvalAction.recordingBucket': {
+    en: 'Move old recordings to the bucket {subject}',
+    zh: '将较早的录音迁移到存储桶 {subject}',
+  },
   'storage.node': { en: 'Node {node}', zh: '节点 {node}' },
   'storage.unreachable': { en: 'The recorder is not responding', zh: '录音服务无响应' },
   'storage.used': { en: 'Recordings on disk', zh: '本地录音占用' },

@@ -4,6 +4,7 @@ import { nullable } from '#appliance/business/base/schemas.js';
 import { isOperatingError, type OperatingError } from '#cluster/base/errors.js';
 import { revisionOf } from '#cluster/base/sha256.js';
 import type { S3Settings } from '#cluster/contracts/recorder.js';
+import { withApproval } from '#web-admin/auth/approvals.js';
 import { panelErrors } from '#web-admin/errors.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import { routeWith } from '#web-admin/http/route.js';
@@ -52,6 +53,10 @@ async function readS3(archives: Archives) {
     .toSorted((one, other) => other.updatedWallMs - one.updatedWallMs);
   if (newest === undefined) throw panelErrors.PANEL_NO_RECORDER();
   return { settings: newest.settings, revision: revisionOf(newest.updatedWallMs) };
+}
+
+function describeBucket({ endpoint, bucket, accessKeyId }: Omit<S3Input, 'secretAccessKey'>): string {
+  return `${endpoint.replace(/\/$/, '')}/${bucket} (${accessKeyId})`;
 }
 
 const route = routeWith<Parts>();
@@ -103,13 +108,17 @@ export const routes = {
     },
   }),
   'POST /api/recording-storage/s3': route({
-    summary: 'Test and save the S3 settings',
+    summary:
+      'Test and save the S3 settings; another bucket or access key needs the approval `recordingBucket`',
     access: STORAGE_EDITORS,
     body: S3Input,
     revision: async ({ archives }) => (await readS3(archives)).revision,
-    async handle({ parts, archives, account, body, audit }) {
+    async handle({ parts, identity, archives, account, body, audit }) {
       await checkDestinations(parts, account, { endpoint: body.endpoint });
-      await changeS3(archives, { settings: body });
+      const [{ settings }, subject] = [await readS3(archives), describeBucket(body)];
+      const save = (): Promise<void> => changeS3(archives, { settings: body });
+      const isSame = settings !== null && describeBucket(settings) === subject;
+      await (isSame ? save() : withApproval(identity, account, { kind: 'recordingBucket', subject }, save));
       audit('recordingStorageChanged', body.bucket, {
         endpoint: body.endpoint,
         accessKeyId: body.accessKeyId,

@@ -237,8 +237,8 @@ export const messages = {
     zh: '备份尚未存放到节点之外。所有节点损毁时，记录和录音将随之丢失。请设置备份目标。',
   },
   'backupTarget.help': {
-    en: 'The target receives the daily backup, every recording and attachment, and the vault keys, all encrypted. A second person must approve the change; then save it again.',
-    zh: '备份目标接收每日备份、全部录音和附件以及密钥库密钥，均为加密形式。变更须由另一人审批，批准后请再次保存。',
+    en: 'The target receives the daily backup, every recording and attachment, and the vault keys, all encrypted. A second person must approve the change.',
+    zh: '备份目标接收每日备份、全部录音和附件以及密钥库密钥，均为加密形式。变更须由另一人审批。',
   },
   'backupTarget.setUp': { en: 'Set a target', zh: '设置备份目标' },
   'backupTarget.change': { en: 'Change the target', zh: '更改备份目标' },
@@ -259,12 +259,12 @@ export const messages = {
   'backupTarget.kind.nfs': { en: 'NFS share', zh: 'NFS 共享' },
   'backupTarget.share': { en: 'Share', zh: '共享路径' },
   'backupTarget.smbHelp': {
-    en: 'Once it is approved, saving tests the share from every running node.',
-    zh: '获批后再次保存时，会先从每个运行中的节点测试该共享。',
+    en: 'The approval first tests the share from every running node.',
+    zh: '获批后，会先从每个运行中的节点测试该共享。',
   },
   'backupTarget.nfsHelp': {
-    en: 'Export it to every full node, writable for user 65534 (nobody). Once it is approved, saving tests it from every running node.',
-    zh: '请向每个业务节点和灾备节点导出该目录，并允许用户 65534 写入。获批后再次保存时，会先从每个运行中的节点测试。',
+    en: 'Export it to every full node, writable for user 65534 (nobody). The approval first tests it from every running node.',
+    zh: '请向每个业务节点和灾备节点导出该目录，并允许用户 65534 写入。获批后，会先从每个运行中的节点测试。',
   },
   'backupTarget.username': { en: 'Username', zh: '用户名' },
   'backupTarget.password': { en: 'Password', zh: '密码' },

@@ -36,7 +36,10 @@ export const messages = {
   'phone.label': { en: 'Location', zh: '位置' },
   'phone.mac': { en: 'MAC address', zh: 'MAC 地址' },
   'phone.macHelp': { en: 'Only for automatic provisioning', zh: '仅用于自动配置' },
-  'phone.macChangeHelp': { en: 'A new address also generates a new password', zh: '更换后会同时生成新密码' },
+  'phone.macChangeHelp': {
+    en: 'Changing or removing it generates a new password',
+    zh: '更换或清空后会生成新密码',
+  },
   'phone.vendor': { en: 'Vendor', zh: '厂商' },
   'phone.vendorHelp': {
     en: 'Older Fanvil models, such as X3S and X4G, read another format. Set them up by hand.',
@@ -125,6 +128,10 @@ export const messages = {
   'phoneState.neverSeen': {
     en: 'No request of this phone has arrived: check its power, network, server address and port',
     zh: '未收到该话机的任何请求：请检查电源、网络、服务器地址和端口',
+  },
+  'phoneState.unencrypted': {
+    en: 'Registered without TLS, so it probably refuses this seat’s encrypted calls: set the phone to TLS and SRTP',
+    zh: '未通过 TLS 注册，很可能拒接该分机的加密来电：请将话机设为 TLS 和 SRTP',
   },
   'phoneState.ended': {
     en: 'The phone has stopped registering: check its power and network',

@@ -106,8 +106,15 @@ export const routes = {
       "Get each reachable node's version, its phones' registrations and faults by seat, and its calls by trunk",
     access: DEVICE_READERS,
     response: DeviceStatuses,
-    handle: ({ parts }) =>
-      askAll(parts, async (node) => [{ ...(await askNode(parts, node, 'calls', 'deviceStatus')), node }]),
+    handle: ({ parts, live }) =>
+      askAll(parts, async (node) => {
+        const { sources = [], ...status } = await askNode(parts, node, 'calls', 'deviceStatus');
+        // A node tests its own certificate with a handshake, which it then breaks off.
+        const own = live
+          .siteSnapshot()
+          .nodes.flatMap(({ address, serviceAddress }) => [address, serviceAddress]);
+        return [{ ...status, sources: sources.filter(({ address }) => !own.includes(address)), node }];
+      }),
   }),
   'GET /api/devices/blocked-audio': route({
     summary:

@@ -16,5 +16,6 @@ export const CAMPAIGN_APPROVALS = {
     ...inCategory('massMessage'),
     summary: (reach) => `send ${reach}`,
     isRepeated: true,
+    isApplied: true,
   },
 } satisfies ApprovalRules;

@@ -23,7 +23,6 @@ function KeyDialog({ close }: { readonly close: () => void }): ReactNode {
     <FormFrame<Omit<TrustedKey, 'fingerprint'>>
       title={t('chatSignIn.add')}
       width={680}
-      draft="chatKey"
       send={(body) => callApi('POST /api/chat/keys', { body: { ...body, issuer: body.issuer.trim() } })}
       close={close}
     >

@@ -21,7 +21,7 @@ export function Catalogue(props: {
       <DataTable<CatalogueRow>
         rowKey={({ id, isOwn }) => `${id} ${String(isOwn)}`}
         pageSize={50}
-        rows={props.rows}
+        rows={props.rows.toSorted((a, b) => Number(a.state === 'approved') - Number(b.state === 'approved'))}
         columns={[
           column(t('smsTemplate.use'), nameOf),
           column(

@@ -1,6 +1,7 @@
 /** Sends a test message, and follows it to its receipt and its reply. */
 import { Modal } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { findRemedy } from '#appliance/business/channels/sms/model/refusals.ts';
 import type { SmsSettingsView } from '#appliance/business/channels/sms/schemas.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { Notice } from '#web-admin/ui/notice.tsx';
@@ -72,7 +73,7 @@ export function TestDialog(props: {
         <Modal open title={t('smsTest.result')} footer={null} onCancel={() => setTest(undefined)}>
           <Notice
             type={test.state === 'sent' ? 'success' : 'error'}
-            title={`${t(`smsTest.${test.state}`)} ${problemText(t, test.problem)}`}
+            title={`${t(`smsTest.${findRemedy(test.problem ?? '') === undefined ? test.state : 'refused'}`)} ${problemText(t, test.problem)}`}
           />
           {test.state === 'sent' && <Progress id={test.id} view={view} />}
         </Modal>

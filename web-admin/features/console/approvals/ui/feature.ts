@@ -4,9 +4,11 @@ import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { GENERAL_APPROVALS } from '../model/approvals.ts';
 import { ApprovalsBadge } from './menu-badge.tsx';
 import { ApprovalTodos } from './todo.tsx';
+import { WaitingStrip } from './waiting-strip.tsx';
 
 export const approvals: UiFeature = {
   approvals: GENERAL_APPROVALS,
+  strips: [WaitingStrip],
   pages: [
     {
       route: 'approvals',

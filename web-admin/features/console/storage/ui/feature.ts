@@ -1,8 +1,10 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { STORAGE_APPROVALS } from '../../../recording/recording-storage/model/approvals.ts';
 import { STORAGE_VIEWERS } from '../../../recording/recording-storage/model/roles.ts';
 
 export const storage: UiFeature = {
+  approvals: STORAGE_APPROVALS,
   pages: [
     {
       route: 'storage',

@@ -5,5 +5,8 @@ export const HIS_APPROVALS = {
     'dataFlow',
     (destination) => `send patient data to the HIS interface ${destination}`,
   ),
-  hisSample: settingRule('dataFlow', (query) => `take one masked sample from the HIS interface ${query}`),
+  hisSample: {
+    ...settingRule('dataFlow', (query) => `take one masked sample from the HIS interface ${query}`),
+    isApplied: false,
+  },
 } satisfies ApprovalRules;

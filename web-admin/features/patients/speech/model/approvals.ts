@@ -2,5 +2,6 @@ import { settingRule, type ApprovalRules } from '#web-admin/auth/model/approval-
 
 export const SPEECH_APPROVALS = {
   // A model receives what callers say, decides which emergencies are heard, and is parsed by native code.
-  speechPack: settingRule('dataFlow', (pack) => `install the speech pack ${pack}`),
+  // Only the requester's node has the pack, so the approver's could not install it.
+  speechPack: { ...settingRule('dataFlow', (pack) => `install the speech pack ${pack}`), isApplied: false },
 } satisfies ApprovalRules;

@@ -8,14 +8,17 @@ import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { errorText } from '#web-admin/ui/error-text.ts';
 import { TextAreaField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
-import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
+import { useTexts, codeText, type Texts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { findApprovalRule } from '#web-admin/ui/installed-features.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { describeAction } from '../model/describe-action.ts';
 import type { ApprovalView } from '../schemas.ts';
 
+const WARNING_SECONDS = 10;
 const COLOURS: Readonly<Record<string, string>> = { pending: 'gold', approved: 'green', refused: 'red' };
+
+const isUnapplied = ({ outcome }: ApprovalView): boolean => outcome === 'lapsed' || outcome === 'failed';
 
 interface DecisionProps {
   readonly one: ApprovalView;
@@ -55,7 +58,11 @@ function Decisions({ one, done }: DecisionProps): ReactNode {
   const [isDecided, setDecided] = useState(false);
   const send = (decision: 'approve' | 'withdraw'): void => {
     setDecided(true);
-    decide(one, decision).then(done, (error: unknown) => {
+    const tell = (decided: ApprovalView): void => {
+      if (isUnapplied(decided)) void message.warning(outcomeText(t, decided), WARNING_SECONDS);
+      done();
+    };
+    decide(one, decision).then(tell, (error: unknown) => {
       setDecided(false);
       void message.error(errorText(t, error));
       // Reload the list, because another user may have decided first.
@@ -99,6 +106,17 @@ function Reason({ one }: Pick<DecisionProps, 'one'>): ReactNode {
   );
 }
 
+function outcomeText(t: Texts, { outcome, problem = '' }: ApprovalView): string {
+  const cause = codeText(t, 'error', problem, { message: '', action: '', seconds: 1 });
+  return outcome === undefined ? '' : t(`approvalOutcome.${outcome}`, { cause });
+}
+
+function Outcome({ one }: Pick<DecisionProps, 'one'>): ReactNode {
+  const t = useTexts();
+  if (one.outcome === undefined) return one.isUsable && <p>{t('approval.usable')}</p>;
+  return <p className={isUnapplied(one) ? 'bad-text' : undefined}>{outcomeText(t, one)}</p>;
+}
+
 export function Approval({ one, done }: DecisionProps): ReactNode {
   const { t, word, department, dateTime } = useTranslator();
   const action = findApprovalRule(one.kind);
@@ -127,7 +145,7 @@ export function Approval({ one, done }: DecisionProps): ReactNode {
         {one.decidedByName === null ? '' : ` · ${t('approval.decidedBy', { name: one.decidedByName })}`}
       </p>
       {one.state === 'pending' ? <p className="hint">{t('approval.approvers', { roles })}</p> : null}
-      {one.isUsable ? <p>{t('approval.usable')}</p> : null}
+      <Outcome one={one} />
       {one.decisionNote === null ? null : <p>{t('approval.note', { note: one.decisionNote })}</p>}
       <Decisions one={one} done={done} />
     </Card>

@@ -22,8 +22,10 @@ export const isNotice = ({ code }: Pick<Alarm, 'code'>): boolean =>
   code === APPROVAL_NOTICE || code === TICKET_NOTICE;
 
 /** A department's channel does not count as a way to reach the operators. */
-export const sendsAlarms = ({ isEnabled, department }: ChannelSummary): boolean =>
-  isEnabled && department === undefined;
+export const sendsAlarms = ({
+  isEnabled,
+  department,
+}: Pick<ChannelSummary, 'isEnabled' | 'department'>): boolean => isEnabled && department === undefined;
 
 /** A channel without the setting does so if it sends all alarms. */
 export function tellsApprovers({ sendsApprovals, severity }: ChannelSummary): boolean {

@@ -32,7 +32,6 @@ export function TargetDialog(props: {
     <FormFrame<TargetInput>
       title={t('backupTarget.title')}
       form={form}
-      draft="backupTarget"
       initial={{ ...NEW_TARGET, ...saved }}
       revision={props.revision}
       send={(values, revision) =>

@@ -28,7 +28,6 @@ function SyslogDialog({ view, close }: DialogProps): ReactNode {
   return (
     <FormFrame<SyslogServer>
       title={t('syslogSnmp.syslog.edit')}
-      draft="syslog"
       initial={view?.syslog ?? { host: '', port: 6514, caCertificate: '' }}
       saveText={t('syslogSnmp.testAndSave')}
       revision={view?.rollout.revisions['syslog']}
@@ -49,7 +48,6 @@ function SnmpDialog({ view, close }: DialogProps): ReactNode {
   return (
     <FormFrame<SnmpUser>
       title={t('syslogSnmp.snmp.edit')}
-      draft="snmp"
       initial={{ user: '', authProtocol: 'SHA-256', authPassword: '', privacyPassword: '', ...view?.snmp }}
       revision={view?.rollout.revisions['snmp']}
       send={(body, revision) => callApi('PUT /api/monitoring/snmp', { body, revision })}

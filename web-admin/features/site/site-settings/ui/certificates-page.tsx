@@ -43,7 +43,6 @@ function NameActions({
         {(close) => (
           <FormFrame<{ hostName: string }>
             title={t('certificates.changeHostName')}
-            draft="hostName"
             initial={{ hostName: hostName ?? '' }}
             saveText={t('siteSettings.save')}
             revision={revisions['hostName']}

@@ -96,7 +96,6 @@ export function SignInForm(props: {
       title={PROVIDER_NAMES[provider]}
       width={860}
       initial={present}
-      draft={`signIn.${provider}`}
       saveText={t('siteSettings.save')}
       revision={props.revision}
       send={send}

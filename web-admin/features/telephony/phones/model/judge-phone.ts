@@ -17,7 +17,7 @@ export interface PhoneCause {
   readonly text:
     | `phoneRefusal.${RefusedRegistration['reason']}`
     | `phoneSource.${SourceProblem['reason']}`
-    | `phoneState.${Exclude<PhoneRegistration['state'], 'usable'> | 'cutOff' | 'neverSeen'}`
+    | `phoneState.${Exclude<PhoneRegistration['state'], 'usable'> | 'cutOff' | 'neverSeen' | 'unencrypted'}`
     | `phoneCall.${CallProblem}`;
   /** The nodes that have seen it. */
   readonly nodes: readonly string[];
@@ -134,6 +134,7 @@ export function judgePhone(
   statuses: readonly NodeStatus[],
   sources: readonly PhoneCause[],
   provisionedAt: readonly string[],
+  isEncrypted = false,
 ): PhoneVerdict {
   const nodes = statuses.flatMap((status) => (isRegisteredAt(status, seatId) ? status.node : []));
   const isRegistered = nodes.length > 0;
@@ -150,6 +151,11 @@ export function judgePhone(
   const causes = merge([
     ...sources.filter(({ address = '' }) => addresses.has(address)),
     ...statuses.flatMap((status) => [...findRegistrationCauses(status, seatId, isRegistered)]),
+    ...devices.flatMap(({ address, transport }) =>
+      isRegistered && isEncrypted && transport !== 'tls'
+        ? ({ text: 'phoneState.unencrypted', nodes: [], address } as const)
+        : [],
+    ),
     // A phone that is not registered refuses nothing itself.
     ...(isRegistered ? findCallCauses(statuses, seatId) : []),
   ]);

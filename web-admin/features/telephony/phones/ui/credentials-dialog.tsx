@@ -8,6 +8,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { FactList } from '#web-admin/ui/layout.tsx';
 import type { Credentials } from '../schemas.ts';
 import { useSaving } from './use-devices.ts';
+import { useProvisioningOrigin } from './use-provisioning-origin.ts';
 
 export function Copyable({ text }: { readonly text: string }): ReactNode {
   return (
@@ -23,6 +24,7 @@ export function CredentialsDialog(props: {
 }): ReactNode {
   const t = useTexts();
   const saving = useSaving();
+  const origin = useProvisioningOrigin();
   const { isBusy, notice, send } = useSubmission();
   const [shown, setShown] = useState<Credentials & { readonly needsRestart?: boolean }>(props.credentials);
   const { id, extension, user, password, servers, drServers, port, isEncrypted, provisioningPath } = shown;
@@ -41,10 +43,7 @@ export function CredentialsDialog(props: {
     [t('phone.servers'), withPort(servers)],
     [t('phone.drServers'), withPort(drServers)],
     [t('phone.encryption'), t(isEncrypted ? 'phoneMedia.srtp' : 'phoneMedia.rtp')],
-    [
-      t('phone.ownUrl'),
-      provisioningPath === null ? '' : <Copyable text={`${location.origin}${provisioningPath}`} />,
-    ],
+    [t('phone.ownUrl'), provisioningPath === null ? '' : <Copyable text={`${origin}${provisioningPath}`} />],
   ] as const;
   return (
     <Modal

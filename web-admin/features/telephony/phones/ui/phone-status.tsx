@@ -26,9 +26,9 @@ export function usePhoneVerdicts(phones: readonly Phone[], requests: readonly De
     if (statuses === undefined) return { verdicts: new Map(), strangers: [] };
     const sources = listSourceCauses(statuses);
     const verdicts = new Map(
-      phones.map(({ id, mac = '' }) => {
+      phones.map(({ id, mac = '', media }) => {
         const provisionedAt = listRequests(requests, mac).map(({ address }) => address);
-        return [id, judgePhone(id, statuses, sources, provisionedAt)];
+        return [id, judgePhone(id, statuses, sources, provisionedAt, media === 'srtp')];
       }),
     );
     const keyOf = ({ text, address = '' }: PhoneCause): string => `${text} ${address}`;

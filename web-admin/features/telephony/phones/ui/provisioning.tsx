@@ -12,6 +12,7 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { DeviceRequest } from '../schemas.ts';
 import { Copyable } from './credentials-dialog.tsx';
 import { REFRESH_MS, type Phone } from './use-devices.ts';
+import { useProvisioningOrigin } from './use-provisioning-origin.ts';
 
 export function useDeviceRequests() {
   return useApi('GET /api/provisioning/requests', {
@@ -82,7 +83,7 @@ function Waiting({ phones, query, addPhone }: ProvisioningProps): ReactNode {
 
 export function Provisioning(props: ProvisioningProps): ReactNode {
   const t = useTexts();
-  const url = `${location.origin}/provision`;
+  const url = `${useProvisioningOrigin()}/provision`;
   const servers = {
     dnsmasq: `dhcp-option=66,"${url}"`,
     'ISC DHCP': `option tftp-server-name "${url}";`,

@@ -5,7 +5,6 @@ import { nextId } from '#cluster/base/next-id.ts';
 import type { TrunkInput } from '#cluster/schema/devices.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { findDraft } from '#web-admin/ui/approval-draft.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import {
   Field,
@@ -28,7 +27,6 @@ import { TRUNK_PRESETS } from '../model/presets.ts';
 import { CallerIdFields } from './caller-id-fields.tsx';
 import { TrunkCheck } from './trunk-check.tsx';
 
-const DRAFT = 'trunk';
 const NEW_TRUNK: Partial<TrunkInput> = {
   kind: 'static',
   port: 5060,
@@ -225,7 +223,7 @@ export function TrunkForm(props: {
   const { trunk, onClose } = props;
   const t = useTexts();
   const saving = useSaving();
-  const [hasLine, setHasLine] = useState(() => (trunk ?? findDraft(DRAFT, NEW_TRUNK))?.line !== undefined);
+  const [hasLine, setHasLine] = useState(trunk?.line !== undefined);
   const { trunks, numberPlan } = useSite().directory;
   const [savedId, setSavedId] = useState<string>();
   if (savedId !== undefined) return <TrunkCheck trunkId={savedId} close={onClose} />;
@@ -264,7 +262,6 @@ export function TrunkForm(props: {
     <FormFrame<TrunkInput>
       title={trunk === undefined ? t('trunk.add') : `${t('trunk.name')} ${trunk.name ?? trunk.id}`}
       initial={trunk === undefined ? NEW_TRUNK : initialOf(trunk)}
-      {...(trunk === undefined && { draft: DRAFT })}
       width={680}
       send={send}
       close={onClose}

@@ -1,6 +1,7 @@
 import { archiveErrors } from '#appliance/recorder/archive/errors.js';
 import { createClient } from '#cluster/base/contract.js';
 import type { ArchiveContract } from '#cluster/contracts/recorder.js';
+import { approvePending } from '#test/support/panel/approve-pending.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -23,6 +24,7 @@ async function openWith(error: Error) {
     ask: createClient<ArchiveContract>(async (name) => {
       if (name === 'testS3' && id === 'd') throw error;
       if (name === 'setS3') saved.push(id);
+      if (name === 's3Settings') return { settings: saved.length > 0 ? SETTINGS : null, updatedWallMs: 0 };
       return { alarms: [] };
     }),
   }));
@@ -42,16 +44,31 @@ spec('the S3 settings', (it) => {
       [undefined, 'RECORDING_S3_FAILED'],
     );
     assert.match((await post(URL, { ...SETTINGS, bucket: 'A/b' })).body, '"path":"bucket"');
+    assert.equal(
+      [(await post(URL, SETTINGS)).json<{ error: { code: string } }>().error.code, saved],
+      ['PANEL_APPROVAL_REQUIRED', []],
+    );
+    await approvePending(panel);
     assert.is((await post(URL, SETTINGS)).statusCode, 200);
-    assert.equal(saved, ['a']);
+    assert.is((await post(URL, { ...SETTINGS, ageDays: 30 })).statusCode, 200);
+    assert.is(
+      (await post(URL, { ...SETTINGS, bucket: 'other' })).json<{ error: { code: string } }>().error.code,
+      'PANEL_APPROVAL_REQUIRED',
+    );
+    assert.equal(saved, ['a', 'a']);
     const written = JSON.stringify([panel.store.entries, panel.logged]);
     assert.match(written, 'recordingStorageChanged');
     assert.not.match(written, SETTINGS.secretAccessKey);
   });
 
   it('are refused if any node would lose the recordings that it has moved', async () => {
-    const { saved, post } = await openWith(archiveErrors.RECORDING_S3_IN_USE({ bucket: 'old' }));
-    assert.is((await post(URL, SETTINGS)).statusCode, 409);
+    const { panel, saved, post } = await openWith(archiveErrors.RECORDING_S3_IN_USE({ bucket: 'old' }));
+    await post(URL, SETTINGS);
+    await approvePending(panel);
+    assert.is(
+      (await post(URL, SETTINGS)).json<{ error: { code: string } }>().error.code,
+      'RECORDING_S3_IN_USE',
+    );
     assert.equal(saved, []);
   });
 });

@@ -113,6 +113,21 @@ spec('the state of a phone on the Phones page', (it) => {
     assert.is(judgePhone('s', [at('a')], [], []).heardWallMs, undefined);
   });
 
+  it('warns of an encrypted seat whose phone has registered without TLS', () => {
+    const causesOf = (transport: string, isEncrypted: boolean) =>
+      judgePhone(
+        's',
+        [at('a', { registrations: [registration({ transport })] })],
+        [],
+        [],
+        isEncrypted,
+      ).causes.map(({ text }) => text);
+    assert.equal(
+      [causesOf('udp', true), causesOf('tls', true), causesOf('udp', false)],
+      [['phoneState.unencrypted'], [], []],
+    );
+  });
+
   it('has the latest registration of each device', () => {
     const [later, second] = [registration({ registeredWallMs: 300 }), registration({ address: '10.0.0.6' })];
     const statuses = [
