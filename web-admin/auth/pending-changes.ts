@@ -112,7 +112,10 @@ export class PendingChanges {
     if (row !== undefined && row.claim !== claim) return;
     // The approval is sealed and the row is not, so only the digest shows that the requester has sent this request.
     const json = row && this.#dataKey.findDecrypted(FIELD, row.sealed);
-    if (json === undefined || sha256Of(json) !== digest) return this.#note(approvalId, { digest: '' });
+    if (json === undefined || sha256Of(json) !== digest) {
+      this.#note(approvalId, { digest: '' });
+      return;
+    }
     this.#passes.set(pass, record.requestedBy);
     const response = await this.#send(JSON.parse(json) as Parameters<SendChange>[0], pass).finally(() =>
       this.#passes.delete(pass),

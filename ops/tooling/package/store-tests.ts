@@ -12,10 +12,8 @@ export async function runStoreTests(binary: string, project: string): Promise<re
   try {
     await chmod(folder, 0o755);
     await copyFile(binary, `${folder}/rqlited`);
-    const env = { ...process.env, RQLITED: `${folder}/rqlited` };
-    const tests = spawn('npm', ['test', '--silent', '--', ...SELECTION], {
+    const tests = spawn('env', [`RQLITED=${folder}/rqlited`, 'npm', 'test', '--silent', '--', ...SELECTION], {
       cwd: project,
-      env,
       stdio: 'inherit',
     });
     const [status] = (await once(tests, 'exit')) as [number | null];

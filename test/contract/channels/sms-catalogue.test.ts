@@ -78,7 +78,13 @@ async function openTencent(t: TestContext): Promise<Provider> {
     return 'Ok';
   };
   const { url } = await serveHttp(t, ({ body }) => ({
-    body: { Response: { SendStatusSet: [{ Code: send(JSON.parse(String(body))), SerialNo: randomUUID() }] } },
+    body: {
+      Response: {
+        SendStatusSet: [
+          { Code: send(JSON.parse(String(body)) as Parameters<typeof send>[0]), SerialNo: randomUUID() },
+        ],
+      },
+    },
   }));
   return {
     gateway: { ...TENCENT, url },

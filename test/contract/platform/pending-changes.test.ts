@@ -77,7 +77,7 @@ async function open(t: TestContext) {
       by(`approvals/${(await latest()).approvalId}/decision`, { decision: 'approve' }),
     saved: () => smsSettings.read(admin),
     third: await person(a),
-    async runJob() {
+    runJob: async () => {
       await sync();
       await a.tasks.find(({ name }) => name === 'approved-changes')!.run();
     },

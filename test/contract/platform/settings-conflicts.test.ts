@@ -146,7 +146,7 @@ spec('two users of one settings form', { deadlineMs: 60_000 }, (it, before) => {
       [
         'PUT',
         '/api/ticket-settings',
-        { targets: targets.map((one: object) => ({ ...one, responseMinutes: 7 })) },
+        { targets: (targets as object[]).map((one) => ({ ...one, responseMinutes: 7 })) },
       ],
       ['POST', '/api/staff/seats/8001', duties],
     ] as const) {

@@ -21,7 +21,7 @@ const STAGES = `${SITE_DOWN} drServing fenced nodeOffline callsDown addressFaile
 /** What an outage leaves behind. Most of it catches up by itself. */
 const AFTERMATH = [
   'takenOver workHeld testsOverdue notReplicated notHeld storeBehind replicaCheckIncomplete',
-  'auditNotReplicated auditNotVerified backupNotCopied archiveWaiting business.businessNoStore business.hisUnindexed',
+  'auditNotReplicated auditNotVerified backupNotCopied archiveWaiting business.businessNoStore business.hisUnindexed smsCallbackFailed',
   'recorder.recordingIndexBehind recorder.recordingMirrorDown recorder.recordingPeerUnreachable recorder.recordingReplicationBehind',
 ].join(' ');
 

@@ -19,6 +19,7 @@ import { draftEmergencySms, EMERGENCY_SMS, type EmergencySmsKind } from '../inbo
 import { END_MESSAGE } from '../surge/model/notices.js';
 import { composeText } from './compose-sms.js';
 import {
+  ALERT_TEXT,
   CHANGE_TEMPLATE,
   CODE_TEMPLATE,
   CODE_TEXT,
@@ -124,6 +125,7 @@ export function listEntries(active: ActiveSettings, link: Link = {}): readonly C
       drafts: (templateId) => [draftSms(NUMBER, wordChange('book', SLOT, 'Asia/Shanghai'), templateId)],
     },
     { ...filled(NOTICE_TEMPLATE, asked(writeNoticeSms([])), VISIT), templateId: NOTICE_TEMPLATE },
+    filled('alert', ALERT_TEXT, {}),
     filled('surge-end', END_MESSAGE, {}),
     filled('reminder', reminder, VISIT),
     filled('reminder-correction', CORRECTION_PREFIX + reminder, VISIT),

@@ -42,6 +42,7 @@ const APPROVED = [
   ['not-urgent', '不紧急', '好的，按不紧急处理。如果选错了或情况加重，请随时回复1。'],
   ['long-code', '长验证码', '您本次办理的确认号是{code}，请勿告诉任何人。'],
   ['appointment-correction', '就诊提醒更正', `预约信息有变更，请以本次通知为准：${APPOINTMENT}`],
+  ['alert', '告警通知', '医院呼叫中心有新的告警通知，请登录管理面板查看。'],
 ] as const;
 
 /** The provider approves no template that is only a variable, so there is no free text. */

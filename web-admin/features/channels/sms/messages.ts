@@ -258,6 +258,7 @@ export const messages = {
   'smsTemplateUse.choose-cancel': { en: 'Which appointment to cancel', zh: '选择要取消的预约' },
   'smsTemplateUse.chat-code': { en: 'Chat code', zh: '在线咨询验证码' },
   'smsTemplateUse.consent-code': { en: 'Signing code', zh: '签署验证码' },
+  'smsTemplateUse.alert': { en: 'Alert, without its title', zh: '告警通知（不含告警标题）' },
   'smsTemplateUse.surge-end': { en: 'End of a surge, to reserve agents', zh: '来电高峰结束（通知后备坐席）' },
   'smsTemplateUse.reminder': { en: 'Reminder', zh: '就诊确认' },
   'smsTemplateUse.reminder-correction': { en: 'Corrected reminder', zh: '预约更正' },
@@ -265,8 +266,8 @@ export const messages = {
   'smsField.valueLengthMax': { en: 'Characters per variable', zh: '单个变量字数上限' },
   'sms.catalogue': { en: 'Templates to approve', zh: '模板报备' },
   'sms.catalogueHelp': {
-    en: 'Copy each text into the provider’s console. Once it is approved, choose Add the missing templates under Settings, and enter its code. A variable may have {count} characters. Agents’ own answers, articles, alerts, and links to surveys, consent forms and reports need free text or a long variable, which these providers rarely approve.',
-    zh: '请将各条内容复制到服务商控制台申请审核。通过后，在“设置”中点击“添加缺少的模板”并填写模板代码。每个变量最多 {count} 个字。坐席自拟的回复、知识库文章、告警，以及满意度调查、知情同意书和报告的链接需要自由文本或较长的变量，服务商通常不予批准。',
+    en: 'Copy each text into the provider’s console. Once it is approved, choose Add the missing templates under Settings, and enter its code. A variable may have {count} characters. Agents’ own answers, articles, the titles of alerts, and links to surveys, consent forms and reports need free text or a long variable, which these providers rarely approve.',
+    zh: '请将各条内容复制到服务商控制台申请审核。通过后，在“设置”中点击“添加缺少的模板”并填写模板代码。每个变量最多 {count} 个字。坐席自拟的回复、知识库文章、告警标题，以及满意度调查、知情同意书和报告的链接需要自由文本或较长的变量，服务商通常不予批准。',
   },
   'sms.unsendable': {
     en: 'Texts that the provider cannot send yet: {count}. See Templates to approve.',

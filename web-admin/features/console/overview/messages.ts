@@ -156,13 +156,13 @@ export const messages = {
     zh: '灾备站点已接管业务，院内节点全部离线',
   },
   'alarm.drServingAlone.next': {
-    en: 'Agents use the DR line on their phones. Restore the on-premises nodes, then fail back.',
-    zh: '请坐席使用话机上的灾备线路。恢复院内节点后执行回切。',
+    en: 'If Recovery shows a trunk as Manual, have its carrier reroute it now. Agents use the DR line on their phones. Restore the on-premises nodes, then fail back.',
+    zh: '“容灾”页如有标为“人工”的中继，请立即联系运营商更改路由。请坐席使用话机上的灾备线路。恢复院内节点后执行回切。',
   },
   'alarm.drServing': { en: 'The DR site is serving the hospital', zh: '灾备站点已接管业务' },
   'alarm.drServing.next': {
-    en: 'The on-premises nodes are returning, and catch up by themselves. Request the failback when Recovery shows them as ready.',
-    zh: '院内节点正在恢复并自动同步。“容灾”页显示可以回切后，请申请回切。',
+    en: 'The on-premises nodes are returning, and catch up by themselves. Request the failback when Recovery shows them as ready. A trunk shown there as Manual must be routed to the DR site until then, and back afterwards.',
+    zh: '院内节点正在恢复并自动同步。“容灾”页显示可以回切后，请申请回切。该页标为“人工”的中继，回切前须由运营商转至灾备站点，回切后再转回。',
   },
   'alarm.nodeOffline': { en: 'Node {node} is offline', zh: '节点 {node} 离线' },
   'alarm.nodeOffline.next': {
@@ -587,12 +587,12 @@ export const messages = {
     zh: '如持续数分钟，请在监控台查看话务来源，并确认另一节点运行正常。',
   },
   'alarm.draining': {
-    en: 'Node {node} is draining: emergency calls only',
-    zh: '节点 {node} 已暂停接入，仅受理急救来电',
+    en: 'Node {node} is draining',
+    zh: '节点 {node} 已暂停接入',
   },
   'alarm.draining.next': {
-    en: 'The node was drained manually. After maintenance, operations or a system administrator can resume calls under Nodes.',
-    zh: '此状态为手动设置。维护完成后，请运维或系统管理员在“站点 → 状态与节点”页恢复接入。',
+    en: 'It takes only emergency calls, unless its partner is draining too. After maintenance, operations or a system administrator can resume calls under Nodes.',
+    zh: '该节点仅受理急救来电；若对端也已暂停，则两者都照常接入。维护完成后，请运维或系统管理员在“站点 → 状态与节点”页恢复接入。',
   },
   'alarm.storeBehind': {
     en: 'Records from node {node} have not reached the database for over a minute',

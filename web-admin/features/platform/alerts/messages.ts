@@ -115,6 +115,10 @@ export const messages = {
     en: 'The message was refused. Check the recipients, URL or signing secret.',
     zh: '对方拒收。请检查收件人、Webhook 地址或签名密钥。',
   },
+  'alertProblem.template': {
+    en: 'The SMS provider has no template for alerts. See SMS → Templates to approve.',
+    zh: '短信服务商没有用于告警的模板，详见“短信 → 模板报备”。',
+  },
   'alertProblem.keyword': {
     en: 'The robot accepts only messages with its keyword. In DingTalk, switch it to signing, and enter its secret here.',
     zh: '机器人只接收含有自定义关键词的消息。请在钉钉中改用“加签”，并在此填写密钥。',

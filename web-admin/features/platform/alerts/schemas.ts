@@ -14,6 +14,7 @@ export const ProblemView = Type.Object({
     'tls',
     'login',
     'rejected',
+    'template',
     'keyword',
     'source',
     'signature',

@@ -1,3 +1,4 @@
+import { ALERT_TEXT } from '#appliance/business/channels/sms/model/abilities.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { CommandsPort } from '#web-admin/site-state/commands-port.js';
 import type { DeliveryProblem } from './schemas.js';
@@ -8,7 +9,10 @@ export async function sendSms(
   numbers: readonly string[],
   text: string,
 ): Promise<DeliveryProblem | null> {
-  const values = [{ name: 'text', value: text }];
+  const values = [
+    { name: 'text', value: text },
+    { name: 'fallback', value: ALERT_TEXT },
+  ];
   const problems: string[] = [];
   // One after the other, because a DR node on standby opens a session for each message.
   for (const number of numbers) {
@@ -19,5 +23,6 @@ export async function sendSms(
   }
   const [detail] = problems;
   if (detail === undefined) return null;
+  if (detail === 'noTemplate') return { kind: 'template', detail };
   return { kind: problems.length < numbers.length ? 'partial' : 'rejected', detail };
 }

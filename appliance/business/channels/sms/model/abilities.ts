@@ -14,6 +14,8 @@ export const CHANGE_TEMPLATE = 'appointment-change';
 export const NOTICE_TEMPLATE = 'clinic-cancellation';
 
 export const EMERGENCY_ADVICE = '您描述的情况可能危及生命，请立即拨打120。回复1，我们马上给您回电。';
+/** Is sent instead of an alarm's title, which is free text. */
+export const ALERT_TEXT = '医院呼叫中心有新的告警通知，请登录管理面板查看。';
 export const CODE_TEXT = '您的电话自助服务验证码是{code}，请勿告诉任何人。如未收到更新的验证码，请使用本条。';
 export const REMINDER_PROMPT = '确认请回复1，取消请回复2。';
 export const NOTICE_PROMPT = '已知悉请回复1，需要改约请回复2。';

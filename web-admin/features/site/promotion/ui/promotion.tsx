@@ -110,7 +110,10 @@ function Decision({ view }: Props): ReactNode {
     <Card size="small" title={t('promotion.decision')} className="gap-below">
       {isAutomatic ? <p>{t('promotion.automatic')}</p> : null}
       {isAutomatic && action === 'promote' ? null : <p>{t(`promotion.advice.${advice}`)}</p>}
-      {refusal === null ? null : <Notice type="warning" title={refusalText(t, refusal)} />}
+      {/* The nodes restart during a failback. If it fails, its own card says why. */}
+      {refusal === null || view.phase === 'returning' ? null : (
+        <Notice type="warning" title={refusalText(t, refusal)} />
+      )}
       <TwoPeople action={action} subject={drNodeId} isRefused={refusal !== null} />
     </Card>
   );
