@@ -24,6 +24,7 @@ import { PendingChanges } from './auth/pending-changes.js';
 import { acceptFirst } from './http/accept-first.js';
 import { sendTo } from './http/apply-approved.js';
 import { findCookie, guardRoutes, SECURITY_SCHEMES } from './http/access.js';
+import { FORM_BYTES_MAX } from './http/body-limit.js';
 import { VIEWERS_AND_API_CLIENTS } from './http/endpoint.js';
 import type { SettingsView } from './site-state/settings-view.js';
 import { sendClientError, sendError, sendNotFound } from './http/error-responses.js';
@@ -55,8 +56,6 @@ export interface PanelOptions {
   readonly manualFolder?: string | undefined;
 }
 
-/** Default body limit. Validation reports every invalid field, so a body with very many would tie up the panel. */
-const BODY_BYTES_MAX = 32 * 1024;
 const REQUEST_TIMEOUT_MS = 10_000;
 /**
  * Outlasts the minute between an idle page's requests, because a busy server accepts only one new connection in each turn
@@ -253,7 +252,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     loggerInstance: deps.log,
     // Request logging would bury important lines, because every open page polls every two seconds.
     logController: new LogController({ disableRequestLogging: true }),
-    bodyLimit: BODY_BYTES_MAX,
+    bodyLimit: FORM_BYTES_MAX,
     // The schemas limit path parameters, and their errors name the field. The router would stop at 100 characters.
     routerOptions: { maxParamLength: maxHeaderSize },
     serverFactory: (listener) => makeHttpServer(options.tls, listener),

@@ -450,6 +450,10 @@ export const configHints = defineHints('config', {
     zh: '请填写话机的分机号或呼出路由允许的号码，或留空。',
   },
 
+  flowInUse: {
+    en: 'This version lacks the flow that answers {number}. Give that number another flow or none first.',
+    zh: '该版本缺少号码 {number} 正在使用的流程。请先为该号码改选其他流程或取消流程。',
+  },
   flowId: {
     en: 'Enter an ID for the flow using a-z, 0-9 and "-", starting with a letter.',
     zh: '流程编号只能用 a-z、0-9 和“-”，以字母开头。',

@@ -110,6 +110,7 @@ export const SAFETY_RULES: Readonly<Record<string, ListedArea>> = {
       'web-admin/auth/model/plain-agent.ts',
       'web-admin/auth/refresh-tokens.ts',
       'web-admin/auth/slips.ts',
+      'web-admin/features/workforce/people/model/may-disable.ts',
       'web-admin/features/patients/his-link/model/shown-number.ts',
       'web-admin/features/patients/screen-pop/',
       'web-admin/features/patients/screen-pop/model/served-call.ts',

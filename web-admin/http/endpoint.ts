@@ -47,7 +47,7 @@ export interface Endpoint {
   readonly isWebhook?: true;
   /** Media type of the request body, if it is not JSON. */
   readonly consumes?: string;
-  /** Body size limit, if it is larger than the default for forms. */
+  /** Body size limit, if the schema does not give it (body-limit.ts). That of a route without roles never does. */
   readonly bodyBytesMax?: number;
   /** Media type of the response, if it is not JSON. */
   readonly produces?: string;

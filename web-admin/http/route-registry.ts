@@ -18,6 +18,7 @@ import type { BackupHost } from '#ops/backup/backup-host.js';
 import type { PackFolder } from '#ops/speech/pack-folder.js';
 import { securityOf } from './access.js';
 import { handleWrite } from './apply-approved.js';
+import { deriveBodyLimit } from './body-limit.js';
 import { findShapeProblem } from './body-shape.js';
 import { findEditedRevision } from './edited-revision.js';
 import { ErrorResponse, type Access, type Endpoint, type Priority } from './endpoint.js';
@@ -230,7 +231,9 @@ export class RouteRegistry {
       schema: schemaOf(method, endpoint),
       config: { access: endpoint.access, isWebhook: endpoint.isWebhook === true },
       ...(endpoint.isPassThrough === true ? { serializerCompiler: () => JSON.stringify } : {}),
-      ...(endpoint.bodyBytesMax === undefined ? {} : { bodyLimit: endpoint.bodyBytesMax }),
+      bodyLimit:
+        endpoint.bodyBytesMax ??
+        deriveBodyLimit(typeof endpoint.access === 'string' ? undefined : endpoint.body),
       preValidation: (request, _reply, done) => {
         readNumbers(request.params, endpoint.params);
         readNumbers(request.query, endpoint.query);

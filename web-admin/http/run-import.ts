@@ -75,7 +75,9 @@ const ImportPreview = frozen(
         line: integer,
         action: Type.Enum(['add', 'change', 'unchanged', 'invalid']),
         cells: Type.Array(string),
-        reason: Type.Optional(Type.String({ description: 'Why an `unchanged` row is left out.' })),
+        reason: Type.Optional(
+          Type.String({ description: 'Why an `unchanged` row is left out, or what a `change` takes away.' }),
+        ),
       }),
     ),
     warning: Type.Optional(
@@ -97,11 +99,12 @@ export interface ImportResponse<Result> {
 type Action = 'add' | 'change' | 'unchanged';
 /**
  * `skipped` is `unchanged` with a reason, which the preview shows. `only` is a `change` that uses just these fields, and the
- * preview marks the row's other cells.
+ * preview marks the row's other cells. `caution` is a `change` that takes something away, which the preview names.
  */
 type Planned =
   | Action
   | { readonly skipped: Readonly<Record<'en' | 'zh', string>> }
+  | { readonly caution: Readonly<Record<'en' | 'zh', string>> }
   | { readonly only: readonly string[] };
 
 const NOT_CHANGED = { en: '(not changed)', zh: '（不修改）' };
@@ -190,7 +193,7 @@ async function check<S extends TObject>(layout: Layout, importer: Importer<S, un
         ...row,
         ...(typeof action === 'string'
           ? { action }
-          : { action: 'only' in action ? ('change' as const) : ('unchanged' as const), ...action }),
+          : { action: 'skipped' in action ? ('unchanged' as const) : ('change' as const), ...action }),
       };
     }),
   };
@@ -228,11 +231,10 @@ export async function runImport<S extends TObject, Result>(
   const cellsOf = new Map(entries.map(({ line, cells }) => [line, cells]));
   const actions = new Map(planned.map(({ line, action }) => [line, action]));
   const reasons = new Map(
-    planned.flatMap((row) =>
-      'skipped' in row
-        ? [[row.line, { reason: withoutHintKeys(row.skipped[call.body.language ?? 'en']) }] as const]
-        : [],
-    ),
+    planned.flatMap((row) => {
+      const note = 'skipped' in row ? row.skipped : 'caution' in row && row.caution;
+      return note ? [[row.line, { reason: withoutHintKeys(note[call.body.language ?? 'en']) }] as const] : [];
+    }),
   );
   const usedFields = new Map(
     planned.flatMap((row) => ('only' in row ? [[row.line, row.only] as const] : [])),

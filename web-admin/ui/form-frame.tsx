@@ -1,4 +1,5 @@
 /** Forms that save themselves: a busy state during submission, and server errors shown on their fields. */
+import { useQueryClient } from '@tanstack/react-query';
 import { Button, Flex, Form, Modal, type FormInstance } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useSubmission, type Submission } from './actions.tsx';
@@ -7,11 +8,13 @@ import { SubmitButton } from './buttons.tsx';
 import { useTexts } from './i18n.tsx';
 import { useLeaveWarning } from './leave-warning.ts';
 import { useLivePart } from './live.ts';
+import { Notice } from './notice.tsx';
+import { useMergedRevision } from './use-merged-revision.ts';
 
 interface FrameProps<T extends object> {
   readonly title: string;
   readonly initial?: Partial<T>;
-  /** That of the settings from which `initial` is taken. `send` gets the one with which the dialog was opened. */
+  /** That of the settings from which `initial` is taken. If it changes, the dialog says so, and keeps the user's input. */
   readonly revision?: string | undefined;
   readonly send: (values: T, revision: string) => Promise<unknown>;
   /** Closes the dialog. Also called after a successful save. */
@@ -31,12 +34,14 @@ interface FrameProps<T extends object> {
 /** A submission that warns before the user leaves a changed form. Pass `onValuesChange` to the form. */
 export function useGuardedSubmission(
   form: FormInstance,
-): Submission & { readonly onValuesChange: () => void } {
+): Submission & { readonly isChanged: boolean; readonly onValuesChange: () => void } {
+  const client = useQueryClient();
   const submission = useSubmission({ form });
   const [isChanged, setChanged] = useState(false);
   useLeaveWarning(isChanged);
   return {
     ...submission,
+    isChanged,
     onValuesChange: () => setChanged(true),
     send: (work, done) => {
       // The work may itself open another page.
@@ -44,7 +49,9 @@ export function useGuardedSubmission(
       submission.send(
         () =>
           work().catch((error: unknown) => {
-            setChanged(toApiError(error).body.isKept !== true);
+            const { code, isKept } = toApiError(error).body;
+            setChanged(isKept !== true);
+            if (code.endsWith('_CONFLICT')) void client.invalidateQueries();
             throw error;
           }),
         done,
@@ -59,8 +66,8 @@ export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
   const t = useTexts();
   const [own] = Form.useForm<T>();
   const form = props.form ?? own;
-  const { isBusy, notice, send, onValuesChange } = useGuardedSubmission(form);
-  const [revision = ''] = useState(props.revision);
+  const { isBusy, isChanged, notice, send, onValuesChange } = useGuardedSubmission(form);
+  const { revision, isMerged } = useMergedRevision(form, { initial, revision: props.revision ?? '' }, isBusy);
   return (
     <Modal
       open
@@ -68,7 +75,9 @@ export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
       width={width}
       // A click outside the dialog must not discard the input.
       mask={{ closable: false }}
-      onCancel={close}
+      onCancel={() => {
+        if (!isChanged || window.confirm(t('common.discardSure'))) close();
+      }}
       footer={
         <>
           {extra}
@@ -98,6 +107,7 @@ export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
         }}
       >
         {children}
+        {isMerged ? <Notice type="warning" role="alert" title={t('common.merged')} /> : null}
         {notice}
       </Form>
     </Modal>

@@ -28,6 +28,14 @@ export const shellMessages = {
   'common.emergency': { en: 'Emergency', zh: '急救' },
   'common.export': { en: 'Export', zh: '导出' },
   'common.import': { en: 'Import', zh: '导入' },
+  'common.discardSure': {
+    en: 'Close this form, and discard what you have entered?',
+    zh: '确定关闭并放弃已填写的内容吗？',
+  },
+  'common.merged': {
+    en: 'Another user has changed these settings. Your input is kept, and the other fields show their changes. Check the form, and save.',
+    zh: '其他用户已修改了这些设置。您填写的内容已保留，其余各项已更新为对方的修改。请核对后保存。',
+  },
   'common.leaveSure': {
     en: 'Your changes on this page are not live yet. Leave anyway?',
     zh: '本页的修改尚未生效，仍要离开吗？',

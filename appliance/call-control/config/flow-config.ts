@@ -1,11 +1,13 @@
 /** Manages the versions of the IVR flows. They are valid on their own, so they are not part of the config set. */
 import type { ParamsOf } from '#cluster/base/contract.js';
 import { sha256Of } from '#cluster/base/sha256.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import type { ConfigVersion } from '#cluster/contracts/call-control-config.js';
 import { toConfigProblem } from '#cluster/rules/flows/flow-problems.js';
 import type { Flow, Flows } from '#cluster/rules/flows/model/flow-types.js';
 import { validateReferences, type FlowReferences } from '#cluster/rules/flows/model/validate-flow.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
 import { listFlowWeakenings } from '#cluster/rules/identity/weaker-checks.js';
 import { VersionedConfig, type VersionedConfigOptions } from './versioned-config.js';
@@ -26,7 +28,10 @@ export interface FlowSource {
 export type FlowConfigOptions = Pick<
   VersionedConfigOptions<Flows>,
   'given' | 'file' | 'configVersions' | 'check' | 'clock' | 'log'
->;
+> & {
+  /** Returns the routing rules for dialled numbers that are in force. */
+  readonly listNumbers: () => readonly { readonly number: string; readonly flowId?: string }[];
+};
 
 const VERSIONS_KEPT = 5;
 const REVISION_CHARACTERS = 16;
@@ -39,12 +44,24 @@ export class FlowConfig extends VersionedConfig<Flows> implements FlowSource {
   /** The flows of the versions that were last active, newest first. */
   #recent: readonly (readonly RevisedFlow[])[] = [];
 
-  constructor(options: FlowConfigOptions) {
+  constructor({ listNumbers, ...options }: FlowConfigOptions) {
     super({
       ...options,
       kind: 'flows',
       acceptTogether: () => Promise.resolve(false),
       checkCompatible: () => undefined,
+      checkActivation: ({ flows }) => {
+        const problems = listNumbers().flatMap(({ number, flowId = '' }) =>
+          this.findActive(flowId) !== undefined && flows.every(({ id }) => id !== flowId)
+            ? {
+                path: 'flows',
+                problem: `the flow "${flowId}" answers ${number}`,
+                fix: fillHint(configHints.flowInUse, { number }),
+              }
+            : [],
+        );
+        if (problems.length > 0) throw invalidConfig('flows', problems);
+      },
       listWeakenings: listFlowWeakenings,
       onAccepted: (config) => {
         this.#remember(config);

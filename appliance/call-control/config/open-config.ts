@@ -241,6 +241,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
       ),
       configVersions,
       file: files.flows,
+      listNumbers: () => this.#rules.numbers,
       check: (config) =>
         options.check({ kind: 'flows', config, telephony: given.telephony, site: options.site }),
       clock,

@@ -1,7 +1,8 @@
 /** Manages versions of the routing rules, which can be tried on past calls before activation. */
+import { normalisePattern } from '#cluster/base/telephone-number.js';
 import { isMistypedMobile } from '#cluster/base/written-phones.js';
 import { configHints } from '#cluster/schema/hints.js';
-import { invalidConfig } from '#cluster/schema/problems.js';
+import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import type { CdrReadPort } from '#cluster/store/cdr/cdr-read-port.js';
 import type { Routing } from '#cluster/schema/routing.js';
 import { listRoutingWeakenings } from '#cluster/rules/identity/weaker-checks.js';
@@ -17,10 +18,9 @@ export interface VersionedRoutingOptions extends Omit<
   readonly onRouting: (routing: Routing) => void;
 }
 
-/** @throws CONFIG_INVALID if a new on-call number is a mobile number with a digit too few or too many. */
-export function checkEnteredRouting({ departments }: Routing, before: Routing): void {
+function findMistypedNumbers({ departments }: Routing, before: Routing): readonly Problem[] {
   const known = new Set(before.departments.map(({ onCallNumber }) => onCallNumber));
-  const problems = departments.flatMap(({ onCallNumber = '' }, index) =>
+  return departments.flatMap(({ onCallNumber = '' }, index) =>
     isMistypedMobile(onCallNumber) && !known.has(onCallNumber)
       ? {
           path: `departments[${String(index)}].onCallNumber`,
@@ -29,6 +29,24 @@ export function checkEnteredRouting({ departments }: Routing, before: Routing): 
         }
       : [],
   );
+}
+
+/** Parsing normalises every rule's number, except one whose normal form already has a rule. That one never matches. */
+function findShadowedRules(routing: Routing, before: Routing): readonly Problem[] {
+  return (['numbers', 'callers', 'outbound'] as const).flatMap((list) => {
+    const known = new Set(before[list].map(({ number }) => number));
+    return routing[list].flatMap(({ number }, index) => {
+      const normal = normalisePattern(number, routing.numberPlan);
+      if (normal === number || known.has(number)) return [];
+      const problem = `${number} is the same as ${normal}, which already has a rule`;
+      return { path: `${list}[${String(index)}].number`, problem, fix: configHints.shadowedDuplicate.en };
+    });
+  });
+}
+
+/** @throws CONFIG_INVALID for a new on-call number with a digit too few or too many, or a new rule that would never match. */
+export function checkEnteredRouting(routing: Routing, before: Routing): void {
+  const problems = [...findMistypedNumbers(routing, before), ...findShadowedRules(routing, before)];
   if (problems.length > 0) throw invalidConfig('routing', problems);
 }
 

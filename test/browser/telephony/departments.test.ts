@@ -241,6 +241,24 @@ spec('departments and the calendar', { deadlineMs: 120_000 }, (it, before) => {
     await see('国庆中秋');
   });
 
+  it("keeps the input of a department's form after a conflict, and takes in the colleague's change", async () => {
+    const { page } = pages;
+    versionOfB = undefined;
+    await open('departments');
+    await page.getByRole('link', { name: '眼科' }).click();
+    await edit('工作时间与基本信息');
+    await dialog().getByLabel('英文名称').fill('Eyes');
+    const departments = routing().departments.map((one) =>
+      one.names.zh === '眼科' ? { ...one, onCallNumber: '13800138000' } : one,
+    );
+    await site.change('Routing', { departments });
+    await click('保存并生效');
+    await dialog().getByText('您填写的内容已保留').waitFor();
+    await save();
+    const { names, onCallNumber } = routing().departments.find((one) => one.names.zh === '眼科')!;
+    assert.equal([names.en, onCallNumber], ['Eyes', '13800138000']);
+  });
+
   it('has no error or accessibility violation in these views', () => {
     assert.equal([flaws, pages.errors], [[], []]);
   });

@@ -9,12 +9,12 @@ import { requestHints } from '#cluster/base/request-hints.js';
 import type { StaffChangeRequest } from '#cluster/contracts/call-control.js';
 import { configHints } from '#cluster/schema/hints.js';
 import { AgentSchema } from '#cluster/schema/telephony.js';
-import type { Session } from '#web-admin/auth/identity.js';
 import { panelErrors } from '#web-admin/errors.js';
 import { findEditedRevision } from '#web-admin/http/edited-revision.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { findOwnSeat, isAtSeat, isOccupiedByOther } from '#web-admin/site-state/model/own-seat.js';
+import { changeStaff, removeAgent, seenOf } from './change-staff.js';
 import { checkSupervisor } from './check-supervisor.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
@@ -40,10 +40,6 @@ const agentParams = Type.Object(
   strict,
 );
 
-function seenOf(revision: string | undefined): { readonly seen?: string } {
-  return revision === undefined ? {} : { seen: revision };
-}
-
 const RECORDING_CHANGED = ['recordingRequested', 'recordingOn', 'recordingPaused'];
 
 /** Returns the digits that would be dialled after the feature code (appliance/call-control/routing/model/feature-codes.ts). */
@@ -61,21 +57,6 @@ function numbersOf(command: SeatCommand, agentId: string): readonly string[] {
     case 'pauseRecording':
     case 'logout':
       return [];
-  }
-}
-
-async function changeStaff(
-  { commands, identity, live }: Parts,
-  { account }: Session,
-  command: StaffChangeRequest,
-  [action, subject]: readonly [string, string],
-): Promise<void> {
-  try {
-    await commands.ask('calls', 'changeStaff', { change: command, by: account.name });
-    identity.audit(account.accountId, action, subject, 'done', {});
-  } finally {
-    // Reload even after a rejection, so that the user sees the conflicting change.
-    await live.refreshDirectory();
   }
 }
 
@@ -151,13 +132,8 @@ export const routes = {
     summary: 'Delete an agent; a call in progress is not interrupted',
     access: AGENT_MANAGERS,
     params: agentParams,
-    async handle({ parts, hooks, account, session, params: { agentId: id } }) {
-      const checked = await checkSupervisor(parts, account, id);
-      await changeStaff(parts, session, { kind: 'removeAgent', id, ...seenOf(checked) }, [
-        'agentRemoved',
-        id,
-      ]);
-      for (const { onAgentRemoved } of hooks) await onAgentRemoved?.(id);
+    async handle({ parts, account, session, params: { agentId: id } }) {
+      await removeAgent(parts, session, id, await checkSupervisor(parts, account, id));
     },
   }),
   'POST /api/staff/seats/:seatId': route({

@@ -45,13 +45,9 @@ export const messages = {
     en: 'Disables the account, and permanently deletes the agent with its PIN and licences. Call records stay, and a call in progress continues.',
     zh: '将停用账号，并永久删除坐席及其签入密码和证书。通话记录保留，进行中的通话不受影响。',
   },
-  'people.leave.account': {
-    en: 'Disables the account. An operator or supervisor must also offboard an agent, whose PIN works until then.',
-    zh: '将停用账号。如为坐席，还须由运维或主管办理离职，否则其签入密码仍然有效。',
-  },
   'people.leave.agent': {
-    en: 'Permanently deletes the agent with its PIN and licences. A security administrator must also offboard the person, whose account works until then.',
-    zh: '将永久删除坐席及其签入密码和证书。还须由安全管理员办理离职，否则其账号仍可登录。',
+    en: 'Disables the account, and permanently deletes the agent with its PIN and licences. If the account has a role besides Agent, ask a security administrator to disable it.',
+    zh: '将停用账号，并永久删除坐席及其签入密码和证书。账号如兼有坐席以外的角色，须请安全管理员停用。',
   },
   'people.import': { en: 'Import agents', zh: '导入坐席' },
   'people.import.all': {

@@ -202,3 +202,16 @@ export async function planImport(
     return { ...one, action: isNew ? 'add' : otherwise, savesAccount, agent, newPhone: phones.get(one.line) };
   });
 }
+
+/** The sheet replaces an agent's departments, so the preview names those that the agent would leave. */
+export function describePlan(directory: Directory, { action, agent, knownAgent }: PersonPlan) {
+  const left = directory.departments.filter(
+    ({ id }) => knownAgent?.departments.includes(id) === true && agent?.departments.includes(id) === false,
+  );
+  if (left.length === 0) return action;
+  const [en, zh] = [
+    left.map(({ names }) => names.en).join(', '),
+    left.map(({ names }) => names.zh).join('、'),
+  ];
+  return { caution: { en: `Leaves ${en}`, zh: `将移出${zh}` } };
+}

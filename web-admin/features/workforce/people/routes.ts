@@ -11,7 +11,8 @@ import { ACCOUNT_NAME } from '../../platform/login/schemas.js';
 import { addAgentAccount, applyPlans } from './apply-import.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
-import { planImport, type PersonPlan } from './plan-import.js';
+import { offboardAgent } from './offboard.js';
+import { describePlan, planImport, type PersonPlan } from './plan-import.js';
 import { PERSON_WORDS, personFields, PersonRow } from './sheet.js';
 import { listUnfinished, Unfinished } from './unfinished.js';
 
@@ -62,6 +63,20 @@ export const routes = {
       return slips;
     },
   }),
+  'POST /api/people/:agentId/offboard': route({
+    summary: "Delete an agent with its PIN, disable its account and end that account's sessions",
+    access: [...AGENT_MANAGERS, 'securityAdministrator'],
+    params: Type.Object({ agentId: Reviewed.properties.id }, strict),
+    response: Type.Object({
+      isAccountOpen: Type.Boolean({
+        description:
+          'The account has further roles or departments, so a security administrator must disable it.',
+      }),
+    }),
+    handle: async ({ parts, session, params }) => ({
+      isAccountOpen: await offboardAgent(parts, session, params.agentId),
+    }),
+  }),
   'POST /api/people/import': route({
     summary:
       "Import agents with their accounts and phones, as far as the user's roles allow; the accounts are restricted",
@@ -80,7 +95,7 @@ export const routes = {
           rowsMax: ROWS_MAX,
           async plan(rows, report) {
             plans = await planImport({ parts, user: session.account, directory, report }, rows);
-            return plans.map(({ action }) => action);
+            return plans.map((plan) => describePlan(directory, plan));
           },
           apply: async () => ({ slips: await applyPlans(parts, session, directory, plans) }),
         },

@@ -33,11 +33,17 @@ function keysOf({ name, otherNames = '' }: PhoneBookEntry): readonly string[] {
 
 /** Returns the check of one entry. A patient who says a name that a private entry has too would be sent to the wrong place. */
 export function findEntryProblems(all: readonly PhoneBookEntry[]) {
-  const known = all.map((entry) => ({ ...entry, keys: keysOf(entry) }));
+  const known = Map.groupBy(
+    all.flatMap((entry) => keysOf(entry).map((key) => ({ key, entry }))),
+    ({ key }) => key,
+  );
   return (entry: PhoneBookEntry): readonly { readonly field: string; readonly fix: string }[] => {
     const isPublic = entry.isPublic === true;
-    const others = known.filter((one) => one.name !== entry.name && (one.isPublic === true) !== isPublic);
-    const shared = keysOf(entry).find((key) => others.some(({ keys }) => keys.includes(key)));
+    const shared = keysOf(entry).find((key) =>
+      known
+        .get(key)
+        ?.some(({ entry: other }) => other.name !== entry.name && (other.isPublic === true) !== isPublic),
+    );
     const field = shared === keyOf(entry.name) ? 'name' : 'otherNames';
     const isEmergency = isPublic && /^(?:110|119|120|122|999)$/.test(entry.number);
     return [

@@ -434,6 +434,24 @@ spec('the export of the configuration', (it) => {
     return { flows, file: { ...(await methods.exportConfig({})), by: 'li' } };
   }
 
+  it('refuses to activate or roll back to flows that lack one which a number uses', async (t) => {
+    const { flows, routing } = (await openSite(makeFolder(t))).runtimeConfig;
+    const before = flows.accepted.config;
+    const first = flows.status().version;
+    const more = { ...before, flows: [...before.flows, { ...before.flows[0]!, id: 'night' }] };
+    await flows.activate((await flows.propose(more, 'li')).version, 'li');
+    const rules = routing.accepted.config;
+    const numbers = rules.numbers.map((rule) =>
+      rule.flowId === undefined ? rule : { ...rule, flowId: 'night' },
+    );
+    await routing.activate((await routing.propose({ ...rules, numbers }, 'li')).version, 'li');
+    await assertRejects(flows.rollBack('li'), /the flow "night" answers/);
+    await assertRejects(flows.activate(first, 'li'), /the flow "night" answers/);
+    await routing.rollBack('li');
+    await flows.rollBack('li');
+    assert.equal(flows.accepted.config, before);
+  });
+
   it('carries the IVR flows to another site, and a file without flows keeps the current ones', async (t) => {
     const { flows, file } = await exportEdited(makeFolder(t));
     const { runtimeConfig, methods } = await openSite(makeFolder(t));

@@ -90,6 +90,21 @@ spec('in-memory document store', (it) => {
 });
 
 spec('routing configuration', (it) => {
+  it('refuses a second rule for a number in another spelling, and keeps one that is already stored', async () => {
+    const rule = given.numbers.find(({ number }) => /^\+8610\d+$/.test(number))!;
+    const twice = {
+      ...given,
+      numbers: [...given.numbers, { ...rule, id: 'again', number: rule.number.replace('+86', '0') }],
+    };
+    const { versioned, configVersions } = new Bench();
+    await versioned.open();
+    await versioned.poll();
+    await assertRejects(versioned.propose(twice, 'li'), /is the same as \+8610\d+, which already has a rule/);
+    const { version } = await configVersions.add('routing', checkRoutingChange(twice, telephony, site), 'li');
+    await versioned.activate(version, 'li');
+    await versioned.propose(twice, 'li');
+  });
+
   it('refuses a new on-call mobile with ten digits, and keeps one that is already stored', async () => {
     const onCall = (onCallNumber: string) => ({
       ...given,

@@ -130,9 +130,7 @@ export function HoursSection({ setup: { routing }, department, mayEdit, save }: 
       ]}
     >
       {(close) => (
-        // After a conflict, the key shows another user's change instead of overwriting it.
         <DepartmentForm
-          key={JSON.stringify(department)}
           routing={routing}
           department={department}
           close={close}
@@ -184,7 +182,7 @@ export function QueueSection(
     >
       {(close) => (
         <FormFrame<Queue>
-          key={JSON.stringify(queue)}
+          revision={JSON.stringify(queue)}
           title={t('common.queue')}
           width={720}
           initial={queue}

@@ -89,6 +89,7 @@ export function DepartmentForm(props: {
       initial={toValues(
         department ?? { recording: { ...DEFAULT_RECORDING_POLICY, mode: decideSiteRecordingMode(others) } },
       )}
+      revision={JSON.stringify(department)}
       saveText={t('rollout.save')}
       send={(values) => save(toDepartment(values, department))}
       close={close}

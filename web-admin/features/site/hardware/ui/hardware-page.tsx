@@ -125,7 +125,7 @@ function Arrays({ arrays }: Pick<Status, 'arrays'>): ReactNode {
 function MachineCard(props: { readonly machine: MachineHardware; readonly refresh: () => void }): ReactNode {
   const { id, hasPartner, status, revision } = props.machine;
   const t = useTexts();
-  // The dialog keeps the settings with which it was opened, even if the machine stops responding.
+  // The dialog keeps the settings with which it was opened if the machine stops responding.
   const [edited, setEdited] = useState<Status['power']['settings']>();
   const button = (
     <SmallButton disabled={status === null} onClick={() => setEdited(status?.power.settings)}>
@@ -154,7 +154,13 @@ function MachineCard(props: { readonly machine: MachineHardware; readonly refres
         </Flex>
       )}
       {edited !== undefined && (
-        <UpsDialog node={id} hasPartner={hasPartner} settings={edited} revision={revision} close={close} />
+        <UpsDialog
+          node={id}
+          hasPartner={hasPartner}
+          settings={status?.power.settings ?? edited}
+          revision={revision}
+          close={close}
+        />
       )}
     </Card>
   );

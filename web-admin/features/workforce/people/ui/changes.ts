@@ -60,22 +60,19 @@ export async function changeDuties(
 
 export function mayOffboard(user: AccountView, { agent, account, username }: Person): boolean {
   if (username === user.name) return false;
-  return (
-    (agent !== undefined && mayEditAgent(user, agent)) ||
-    (account?.isDisabled === false && mayEditAccounts(user))
-  );
+  if (mayEditAccounts(user)) return agent !== undefined || account?.isDisabled === false;
+  return agent !== undefined && mayEditAgent(user, agent);
 }
 
-/** Returns the text that says what `offboard` does for this user, and what it leaves to a colleague. */
 export function offboardingTextOf(user: AccountView) {
-  if (!mayEditAccounts(user)) return 'people.leave.agent';
-  return mayEditAgent(user) ? 'people.leave.both' : 'people.leave.account';
+  return mayEditAccounts(user) ? 'people.leave.both' : 'people.leave.agent';
 }
 
-/** The account comes first, because it opens patient data. If the second step fails, the list shows what remains. */
 export async function offboard(user: AccountView, { agent, account }: Person): Promise<void> {
-  if (account?.isDisabled === false && mayEditAccounts(user))
+  const { isAccountOpen = true } =
+    agent === undefined
+      ? {}
+      : await callApi('POST /api/people/:agentId/offboard', { params: { agentId: agent.id } });
+  if (isAccountOpen && account !== undefined && mayEditAccounts(user))
     await changeAccount(account, { isDisabled: true });
-  if (agent !== undefined && mayEditAgent(user, agent))
-    await callApi('DELETE /api/staff/agents/:agentId', { params: { agentId: agent.id } });
 }

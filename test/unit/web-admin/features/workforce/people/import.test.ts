@@ -65,6 +65,28 @@ spec('the import of agents', { deadlineMs: 60_000 }, (it) => {
     assert.is(agentOf('2001')!.seatId, undefined);
   });
 
+  it('names in the preview the departments that an agent would leave', async (t) => {
+    const { first } = await openImported(t);
+    const { preview } = await upload(first, '工号,姓名,科室\n2001,张三,pharmacy\n2002,李四,总机、pharmacy');
+    assert.equal(
+      preview.rows.map(({ action, reason }) => [action, reason]),
+      [
+        ['change', 'Leaves Reception'],
+        ['change', undefined],
+      ],
+    );
+  });
+
+  for (const role of ['operations', 'securityAdministrator'])
+    it(`is undone by one offboarding as ${role}, which ends the leaver's session and PIN`, async (t) => {
+      const { panel, enrol, accountOf, agentOf } = await openImported(t);
+      const leaver = await enrol('2001');
+      const user = await Person.confirmed(panel, role);
+      assert.equal(await user.call('people/2001/offboard', {}), { isAccountOpen: false });
+      assert.equal([accountOf('2001')!.isDisabled, agentOf('2001')], [true, undefined]);
+      assert.is(await enter(leaver, '0'), 'PANEL_NOT_LOGGED_IN');
+    });
+
   it('finds the columns by the words in their headings', async (t) => {
     const { panel, agentOf } = await openSite(t);
     const operator = await Person.confirmed(panel, 'operations');
