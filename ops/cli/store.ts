@@ -14,6 +14,7 @@ import { repairSnapshot } from '../membership/repair-snapshot.js';
 import { describeCheck, qualifyStore } from '../qualify/qualify-store.js';
 import { hasPassed, listVersionProblems, QUALIFICATION_FILE } from '../release/qualification.js';
 import { LATEST_NUMBERS, withPlainNumbers } from './plain-numbers.js';
+import { opensOtherFile } from './read-only-sql.js';
 import { RELEASE_FOLDER } from './release-folder.js';
 
 const DEADLINE_MS = 30_000;
@@ -37,7 +38,8 @@ async function repair({ config }: { readonly config: string }): Promise<void> {
   process.stdout.write(isSaved ? 'A full snapshot was saved.\n' : 'No affected rqlited is running.\n');
 }
 
-async function query(sql: string, { config, level, decrypt }: QueryOptions): Promise<void> {
+async function query(sql: string, { config, level, decrypt }: QueryOptions, command: Command): Promise<void> {
+  if (opensOtherFile(sql)) command.error('This command only reads, so it takes no ATTACH or VACUUM.');
   const { site, node, own } = await prepare(config);
   const store = openStoreNode(own, { site, login: storeLogin(node, 'operator'), clock: new RealClock() });
   const queryDecrypted = async (): Promise<readonly Row[]> => {

@@ -96,10 +96,16 @@ spec('the SMS page', { deadlineMs: 120_000 }, (it) => {
     const save = () => page.getByRole('button', { name: /保\s?存$/ }).click();
     await save();
     await page.getByText(/^(Two-person rule:|双人规则：).*(submitted|已提交)/).waitFor();
+    const showApprovals = async () => {
+      await panel.clock.advance(1000);
+      await pages.show({ approvals: panel.live.siteSnapshot().approvals });
+    };
+    await showApprovals();
     await page.getByText('本页有更改正在等待审批').click();
     await page.getByRole('button', { name: /撤\s?回/ }).waitFor();
     await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/sms-waiting.png` });
     await approvePending(panel);
+    await showApprovals();
     await page.getByText('本页有更改正在等待审批').waitFor({ state: 'detached' });
     assert.is((await readSmsSettings(scene.a.admin)).settings.gateway.replyFromName, 'mobile');
 

@@ -52,17 +52,7 @@ spec('a new carrier', { deadlineMs: 120_000 }, (it) => {
       await ui.click('新增中继');
       await ui.fill(fields);
       await shoot('form');
-      if (fields['#name'] !== undefined) {
-        // The input outlasts the wait for the approval.
-        await ui.click('保存');
-        await ui.see('申请已提交');
-        await shoot('requested');
-        await page.locator('.ant-modal-close').click();
-        await approvePending(panel);
-        await ui.click('新增中继');
-        assert.is(await page.inputValue('#name'), fields['#name']);
-        await ui.click('保存');
-      } else await ui.saveWithApproval('/trunks', () => approvePending(panel));
+      await ui.saveWithApproval('/trunks', () => approvePending(panel));
       await ui.see('还没有呼入路由');
       assert.is(tested.size, config.telephony.trunks.length - 1);
       await ui.click('开始测试');

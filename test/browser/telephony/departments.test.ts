@@ -249,14 +249,15 @@ spec('departments and the calendar', { deadlineMs: 120_000 }, (it, before) => {
     await edit('工作时间与基本信息');
     await dialog().getByLabel('英文名称').fill('Eyes');
     const departments = routing().departments.map((one) =>
-      one.names.zh === '眼科' ? { ...one, onCallNumber: '13800138000' } : one,
+      one.names.zh === '眼科' ? { ...one, closedTo: 'clinic-0' } : one,
     );
     await site.change('Routing', { departments });
     await click('保存并生效');
     await dialog().getByText('您填写的内容已保留').waitFor();
     await save();
-    const { names, onCallNumber } = routing().departments.find((one) => one.names.zh === '眼科')!;
-    assert.equal([names.en, onCallNumber], ['Eyes', '13800138000']);
+    const { names, closedTo } = routing().departments.find((one) => one.names.zh === '眼科')!;
+    assert.equal([names.en, closedTo], ['Eyes', 'clinic-0']);
+    assert.match(String(pages.errors.pop()), '409');
   });
 
   it('has no error or accessibility violation in these views', () => {

@@ -279,10 +279,8 @@ spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
         'weak',
         5000,
       );
-      const unsent = JSON.parse(dataKey.decrypt('conversations.bot', String(row?.['bot']))) as {
-        code: string;
-      };
-      assert.match(await ask(client, unsent.code), '验证码不正确');
+      assert.not.match(dataKey.decrypt('conversations.bot', String(row?.['bot'])), '"code":');
+      assert.match(await ask(client, lateCode), '验证码不正确');
     }
     scene.a.node.clock.shiftMs += 6 * MINUTE_MS;
     assert.match(await ask(late, lateCode), '已过期');

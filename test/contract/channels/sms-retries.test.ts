@@ -78,10 +78,10 @@ async function openReminders(t: TestContext, patients: number, code = 'OK') {
   const scene = await CampaignScene.open(t, store);
   const { a, b } = scene.site;
   const provider = { code, requests: 0, accepted: [] as string[] };
-  const { url } = await serveHttp(t, ({ body }) => {
+  const { url } = await serveHttp(t, (request) => {
     provider.requests += 1;
     if (provider.code !== 'OK') return { body: { Code: provider.code } };
-    const serial = provider.accepted.push(new URLSearchParams(String(body)).get('PhoneNumbers') ?? '');
+    const serial = provider.accepted.push(request.url.searchParams.get('PhoneNumbers') ?? '');
     return { body: { Code: 'OK', BizId: `${serial}^0` } };
   });
   scene.skipTo(14);

@@ -15,7 +15,7 @@ import {
   sqlConfig,
 } from '#test/support/business/web-adapters.js';
 import { pushConfig } from '#test/support/his/pushed-messages.js';
-import { approvePending } from '#test/support/panel/approve-pending.js';
+import { approveUnkept } from '#test/support/panel/approve-pending.js';
 import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
@@ -68,7 +68,7 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
     const read = () => Promise.all([node.panel('interfaces'), readSmsSettings(node.admin)]);
     const stored = await read();
     assert.is(await save(first), WAITS);
-    await approvePending(panel);
+    await approveUnkept(panel);
     for (const variant of variants)
       assert.is(await save({ ...first, ...variant }), WAITS, JSON.stringify(variant));
     assert.equal(await read(), stored);
@@ -226,7 +226,7 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
       assert.is(await saveSms({ gateway: { ...gateway, ...change }, reportPortal }), WAITS);
       const subjects = panel.identity.options.cache.approvals.map(({ summary }) => summary);
       assert.match(subjects.join('\n'), line);
-      await approvePending(panel);
+      await approveUnkept(panel);
     }
     const kept = JSON.stringify([panel.identity.options.cache.approvals, panel.store.entries]);
     for (const secret of ['s3cret', token.slice(-8)]) assert.not.match(kept, secret);

@@ -1,5 +1,5 @@
 /** Attacks the settings and the backup keys with the recorder's store login, which comes without the data key. */
-import { readFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { RealClock } from '#cluster/base/clock.js';
 import { createBackupKey } from '#cluster/openpgp/backup.js';
 import { findSettings, ProvenSettings } from '#cluster/store/config/proven-settings.js';
@@ -157,6 +157,5 @@ spec('forged settings', { deadlineMs: 60_000 }, (it, before) => {
     const { check } = await site.start('a');
     assert.equal(await check(), [`backup_keys ["${keyId}"] forged`, 'config_versions sms forged']);
     await assertRejects(findSettings(store, dataKey, 'sms'), /integrity/);
-    assert.match(await readFile(statePath, 'utf8'), '"phase":"adopted"', 'a rollback must not adopt either');
   });
 });

@@ -33,7 +33,9 @@ async function open(t: TestContext) {
       ...(payload && { payload }),
     });
   const approve = async (): Promise<void> => {
-    const { approvalId } = panel.identity.options.cache.approvals.find(({ state }) => state === 'pending')!;
+    const { approvalId } = panel.identity.options.cache.approvals.findLast(
+      ({ state }) => state === 'pending',
+    )!;
     const url = `/api/approvals/${approvalId}/decision`;
     const payload = { decision: 'approve' };
     assert.is(
@@ -68,14 +70,13 @@ spec('the backup target in the panel', { deadlineMs: 60_000 }, (it) => {
       [{ kind: 'smb', share: '//nas/backup', username: 'li' }, 'password'],
     ] as const)
       assert.match((await send('PUT', body)).body, `"path":"${field}"`);
-    assert.match((await send('PUT', location)).body, 'PANEL_APPROVAL_REQUIRED');
-    assert.equal(readdirSync(location.folder), []);
+    const other = { ...location, folder: `${location.folder}/other` };
+    mkdirSync(other.folder);
+    assert.match((await send('PUT', other)).body, 'PANEL_APPROVAL_REQUIRED');
+    assert.equal(readdirSync(other.folder), []);
     await approve();
-    mkdirSync(`${location.folder}/other`);
-    assert.match(
-      (await send('PUT', { ...location, folder: `${location.folder}/other` })).body,
-      'PANEL_APPROVAL_REQUIRED',
-    );
+    assert.equal((await send('GET')).json<TargetView>().location, other);
+    assert.match((await send('PUT', location)).body, 'PANEL_APPROVAL_REQUIRED');
     await approve();
     assert.is((await send('PUT', location)).statusCode, 200);
     assert.match((await send('PUT', { kind: 'nfs', share: '127.0.0.9:/a' })).body, 'OUTBOUND_REFUSED');
@@ -100,10 +101,12 @@ spec('the backup target in the panel', { deadlineMs: 60_000 }, (it) => {
     };
     assert.is(await save(6, 3), 409, 'the default schedule counts too');
     await approve();
+    assert.equal(await readKept(), [6, 3]);
     assert.equal([await save(14, 3), await save(14, 3, '02:00')], [200, 200]);
     assert.equal([await save(13, 36), await save(90, 2), await save(1, 0)], [409, 409, 409]);
     assert.equal(await readKept(), [14, 3]);
-    assert.is(await save(6, 3), 200);
+    assert.is(await save(6, 3), 409, 'an approval counts once');
+    await approve();
     assert.equal(await readKept(), [6, 3]);
 
     const stop = async (): Promise<number> =>

@@ -723,7 +723,7 @@ const FAULTS: readonly Fault[] = [
     line: 'backup',
     code: 'NO_RECOVERY_KIT',
     page: 'backups',
-    advice: /security administrator/,
+    advice: /console/,
     cause: (site) => (site.backups = { ...site.backups, kitWallMs: null }),
   },
   {

@@ -144,25 +144,6 @@ spec('address ownership under component failures', { deadlineMs: 60_000 }, (it, 
     await assertOneAnswererEach('after the partition heals');
   });
 
-  it('moves an address at most once when VRRP is lost between overloaded nodes', async (t) => {
-    t.defer(async () => {
-      await box.heal();
-      await waitForFailback();
-    });
-    await waitForFailback();
-    const generations = async (): Promise<readonly number[]> =>
-      Object.values(await ownershipOf(box)).map((text) => Number(text.split(' ').at(-1)));
-    const before = await generations();
-    await box.partition('a', 'b', { only: 'vrrp' });
-    for (let times = 0; times < 16; times += 1) {
-      await box.freezeService(times % 2 === 0 ? 'b' : 'a', 'node', 120);
-      await clock.sleep(250);
-    }
-    const moves = (await generations()).map((generation, index) => generation - (before[index] ?? 0));
-    assert.ok(Math.max(...moves) <= 1, `generations raised: ${moves.join(', ')}`);
-    await assertOneAnswererEach('VRRP advertisements are lost and the node services stall repeatedly');
-  });
-
   it('loses no ping during a manual move and failback', async (t) => {
     const ping = new PingMonitor(box, SERVICE_ADDRESSES.a);
     t.defer(() => ping.stop());
@@ -176,6 +157,26 @@ spec('address ownership under component failures', { deadlineMs: 60_000 }, (it, 
     const report = await ping.stop();
     assert.ok(report.repliesMs.length > 20, String(report.repliesMs.length));
     assert.is(report.lost, 0, `of ${String(report.repliesMs.length)}`);
+  });
+
+  // This comes last, because after repeated stalls a failback does not end the damping.
+  it('moves an address at most once when VRRP is lost between overloaded nodes', async () => {
+    await waitForFailback();
+    const generations = async (): Promise<readonly number[]> =>
+      Object.values(await ownershipOf(box)).map((text) => Number(text.split(' ').at(-1)));
+    const before = await generations();
+    await box.partition('a', 'b', { only: 'vrrp' });
+    for (let times = 0; times < 16; times += 1) {
+      await box.freezeService(times % 2 === 0 ? 'b' : 'a', 'node', 120);
+      await clock.sleep(250);
+    }
+    const moves = (await generations()).map((generation, index) => generation - (before[index] ?? 0));
+    assert.ok(Math.max(...moves) <= 1, `generations raised: ${moves.join(', ')}`);
+    await assertOneAnswererEach('VRRP advertisements are lost and the node services stall repeatedly');
+    await box.heal();
+    await waitUntilSettled(/^(Settled (Other|Damping)|(Other|Damping) Settled) /);
+    await box.failBackAll();
+    await waitFor('both addresses are home', async () => (await findHolders(box)).join() === 'a,b');
   });
 });
 

@@ -39,7 +39,7 @@ export class ToldScene {
     const scene = await CampaignScene.open(t, store);
     await store.execute([['DELETE FROM tickets']], 5000);
     const told = new ToldScene(scene, new PolledSite(await PolledHis.open(t), scene.site), store);
-    const { url } = await serveHttp(t, ({ body }) => told.#answer(new URLSearchParams(String(body))));
+    const { url } = await serveHttp(t, (request) => told.#answer(request.url.searchParams));
     t.defer(() => told.setProvider('up'));
     const { a, b } = scene.site;
     const { settings, version } = await readSmsSettings(a.admin);

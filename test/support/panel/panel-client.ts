@@ -106,7 +106,16 @@ export class PanelClient {
   #send(path: string, type: string, data: string, method = 'POST'): Promise<string> {
     const cookies = `${this.#box.stateFolder}/panel-cookies`;
     const words = ['curl', '-sk', '-m', '30', '--fail-with-body', '-b', cookies, '-c', cookies];
-    const headers = ['-X', method, '-H', 'X-Wardline: 1', '-H', `Content-Type: ${type}`];
+    const headers = [
+      '-X',
+      method,
+      '-H',
+      'X-Wardline: 1',
+      '-H',
+      'X-Wardline-Revision: *',
+      '-H',
+      `Content-Type: ${type}`,
+    ];
     return this.#box.runIn(
       'his',
       [...words, ...headers, '--data-binary', data, `${this.#url}/${path}`],

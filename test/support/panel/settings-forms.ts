@@ -26,7 +26,7 @@ import { TestPartner } from '../sharing/test-partner.js';
 import { assert, type TestContext } from '../spec.js';
 import { makeFolder } from '../store/make-folder.js';
 import { startTestVault } from '../vault/test-vault.js';
-import { approvePending } from './approve-pending.js';
+import { approveUnkept } from './approve-pending.js';
 import { enterLdap, enterOidc } from './entered-sign-in.js';
 import { EXAMPLE_NETWORK } from './example-network.js';
 import { importFile } from './import-file.js';
@@ -166,7 +166,7 @@ export async function fillIn(
   };
   if (form.needsApproval) {
     assert.match(await submit(), 'PANEL_APPROVAL_REQUIRED');
-    await approvePending(panel);
+    await approveUnkept(panel);
   }
   return { submit, readMark: async () => form.markOf(await load()) };
 }
@@ -393,11 +393,12 @@ export const SETTINGS_FORMS: Readonly<Partial<Record<ContractKey, Setup>>> = {
       endpoint: 'https://10.0.0.9',
       region: 'east',
       bucket: 'calls',
-      accessKeyId: 'key',
+      accessKeyId: `key-${ageDays}`,
       secretAccessKey: 'hidden-value',
       ageDays,
     }),
     markOf: ({ settings }) => settings.ageDays,
+    needsApproval: true,
   },
   'PUT /api/hardware/:node/ups': {
     path: 'hardware/v/ups',

@@ -8,6 +8,8 @@ export const NEED_TWO_PEOPLE: readonly ContractKey[] = [
   'POST /api/campaigns/:id',
   'POST /api/campaigns/:id/control',
   'PUT /api/certificates',
+  'DELETE /api/alert-channels/:channelId',
+  'POST /api/recording-storage/s3',
   'DELETE /api/certificates/:use',
   'POST /api/chat/keys',
   'POST /api/chat/settings',

@@ -14,7 +14,13 @@ export async function createAdapter(config: InterfaceConfig, context: AdapterCon
     (name: string) =>
     async (...all: readonly unknown[]): Promise<unknown> => {
       const exchange = all.at(-1) as Exchange & Partial<WriteExchange>;
-      const input = { config, name, parameters: all.slice(0, -1), writeId: exchange.writeId };
+      const input = {
+        config,
+        name,
+        parameters: all.slice(0, -1),
+        writeId: exchange.writeId,
+        author: exchange.author,
+      };
       const lane = exchange.isPoll === true ? lanes.polls : lanes.lookups;
       const result = await runInWorker(lane, 'operate', input, context, exchange);
       const poll = POLL_NAMES.find((one) => one === name);

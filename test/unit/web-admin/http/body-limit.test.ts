@@ -19,6 +19,6 @@ spec("a request's size", (it) => {
   });
 
   it('stays small before the login', async () => {
-    assert.is(await send('/api/session/password', { name: 'li', password: 'x'.repeat(40_000) }, []), 413);
+    assert.is(await send('/api/session', { name: 'li', password: 'x'.repeat(40_000) }, []), 413);
   });
 });

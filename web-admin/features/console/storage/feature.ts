@@ -1,4 +1,5 @@
 import { defineFeature, type PartsOf } from '#web-admin/feature.js';
+import { STORAGE_APPROVALS } from '../../recording/recording-storage/model/approvals.js';
 import { messages } from './messages.js';
 import { routes, setUp } from './routes.js';
 
@@ -15,4 +16,4 @@ const NEEDS = [
 ] as const;
 export type Parts = PartsOf<typeof NEEDS>;
 
-export const storage = defineFeature(NEEDS, { routes, setUp, messages });
+export const storage = defineFeature(NEEDS, { approvals: STORAGE_APPROVALS, routes, setUp, messages });

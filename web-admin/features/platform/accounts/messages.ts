@@ -381,8 +381,8 @@ export const messages = {
   },
   'approval.approvers': { en: 'Who can decide: {roles}', zh: '可审批的角色：{roles}' },
   'approval.waitingHere': {
-    en: 'A change on this page is waiting for approval. The page shows the settings that are in force.',
-    zh: '本页有更改正在等待审批，页面显示的是当前生效的设置。',
+    en: 'A change on this page is waiting for approval, and is not in force yet.',
+    zh: '本页有更改正在等待审批，尚未生效。',
   },
   'approvalOutcome.applied': { en: 'The change is in force.', zh: '更改已生效。' },
   'approvalOutcome.applying': {

@@ -1,6 +1,5 @@
 import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { STORAGE_APPROVALS } from './model/approvals.js';
 import { routes } from './routes.js';
 
 const NEEDS = ['archives', 'connector', 'identity'] as const;
@@ -9,5 +8,4 @@ export type Parts = PartsOf<typeof NEEDS>;
 export const recordingStorage = defineFeature(NEEDS, {
   routes,
   messages,
-  approvals: STORAGE_APPROVALS,
 });

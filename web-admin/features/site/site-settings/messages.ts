@@ -53,8 +53,8 @@ export const messages = {
     zh: '由 root 在各节点的 telephony.json 中修改。',
   },
   'siteSettingPlace.unlisted': {
-    en: 'The backup is from release 1.3, or a machine did not answer when it was made. Compare the network, the UPS, the S3 tier, the backup target and what was set at the consoles with your own records.',
-    zh: '该备份由 1.3 版生成，或备份时有机器未响应。请对照自己的记录，核对网络、UPS、S3 存储、备份目标以及在控制台所做的设置。',
+    en: 'The backup is from release 1.3 or earlier, or a machine did not answer when it was made. Compare the network, the UPS, the S3 tier, the backup target and what was set at the consoles with your own records.',
+    zh: '该备份由 1.3 或更早的版本生成，或备份时有机器未响应。请对照自己的记录，核对网络、UPS、S3 存储、备份目标以及在控制台所做的设置。',
   },
   'siteSettings.lostSignIn': {
     en: '{server}. Configure opens the form with the earlier values.',

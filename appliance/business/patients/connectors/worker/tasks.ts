@@ -1,7 +1,14 @@
 /** What a worker thread can do. The code for a kind of interface is loaded when it is first needed. */
 import { POLL_NAMES } from '#cluster/schema/his-catalogue.js';
 import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
-import type { AdapterContext, Exchange, HisAdapter, Listed, PolledRow } from '../his-adapter.js';
+import type {
+  AdapterContext,
+  Exchange,
+  HisAdapter,
+  Listed,
+  PolledRow,
+  WriteExchange,
+} from '../his-adapter.js';
 import type { FrameInput } from '../hl7/read-frame.js';
 import { loadAdapter } from '../load-adapter.js';
 import type { PushedInput } from '../mapped/pushed-message.js';
@@ -16,6 +23,7 @@ interface Operation {
   readonly name: string;
   readonly parameters: readonly unknown[];
   readonly writeId: string | undefined;
+  readonly author?: WriteExchange['author'];
 }
 
 const ADAPTERS_MAX = 32;
@@ -43,7 +51,7 @@ export const TASKS = {
 
   /** A poll returns the description of each row. */
   async operate(
-    { config, name, parameters, writeId }: Operation,
+    { config, name, parameters, writeId, author }: Operation,
     context: AdapterContext,
     exchange: Exchange,
   ) {
@@ -52,7 +60,7 @@ export const TASKS = {
     const result = await method.call(
       adapter,
       ...parameters,
-      writeId === undefined ? exchange : { ...exchange, writeId },
+      writeId === undefined ? exchange : { ...exchange, writeId, author },
     );
     if (!POLL_NAMES.some((poll) => poll === name))
       return checkSize(result, name === 'listSlots' ? SLOTS : SMALL);

@@ -268,6 +268,8 @@ spec('one-time codes', (it) => {
     await finishBackgroundWork();
     const values = [
       { name: 'code', value: '400997' },
+      { name: 'first', value: '400' },
+      { name: 'last', value: '997' },
       { name: 'text', value: 'Code 400997' },
     ];
     assert.equal(queued, [
