@@ -3,33 +3,21 @@
  * recording needs them, and only the custodians can delete them, so neither can destroy a key alone (docs/adr/0192).
  */
 import { readdirSync, rmSync } from 'node:fs';
-import type { Clock } from '#cluster/base/clock.js';
 import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { refusal } from '../errors.js';
-import type { Journal } from '../journal/journal.js';
-import type { Keyring } from './keyring.js';
+import type { KeyExportOptions } from './key-export.js';
 
 /** A panel confirms every ten minutes. */
 const CONFIRMED_MS = 30 * MINUTE_MS;
 /** A call that began before the move is encrypted to a former key, and no panel knows of it until it has ended. */
 const GRACE_MS = DAY_MS;
 
-export interface ReplacedTokensOptions {
-  readonly siteId: string;
-  readonly vaultId: string;
-  readonly folder: string;
-  readonly isOwnSoftHsm: boolean;
-  readonly keyring: Keyring;
-  readonly journal: Journal;
-  readonly clock: Clock;
-}
-
 export class ReplacedTokens {
-  readonly #options: ReplacedTokensOptions;
+  readonly #options: KeyExportOptions;
   #replacedWallMs = -Infinity;
   #confirmedMs = -Infinity;
 
-  constructor(options: ReplacedTokensOptions) {
+  constructor(options: KeyExportOptions) {
     this.#options = options;
     options.journal.subscribe(({ type }, wallMs) => {
       if (type === 'tokenReplaced' || type === 'tokenAbandoned') this.#replacedWallMs = wallMs;

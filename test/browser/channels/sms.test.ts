@@ -109,7 +109,7 @@ spec('the SMS page', { deadlineMs: 120_000 }, (it) => {
     await page.getByText('本页有更改正在等待审批').waitFor({ state: 'detached' });
     assert.is((await readSmsSettings(scene.a.admin)).settings.gateway.replyFromName, 'mobile');
 
-    // The form goes on from the version that the approval has saved.
+    // The approval has saved a new version, so the next save from the open form must not conflict with it.
     await page.getByLabel('每秒').fill('7');
     await save();
     await page.getByText('5 秒内在所有节点生效').waitFor();

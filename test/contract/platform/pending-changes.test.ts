@@ -170,6 +170,16 @@ spec('a change that needs a second person', { deadlineMs: 60_000 }, (it, before)
     assert.equal([(await saved()).version, (await latest()).outcome], [1, 'applied']);
   });
 
+  it('gives no session to an outsider who guesses its header', async (t) => {
+    const { a, li, change, latest } = await open(t);
+    await li('sms/settings', change);
+    const { approvalId, requestedBy } = await latest();
+    for (const guess of ['', approvalId, requestedBy]) {
+      const headers = { ...a.headers(), 'x-wardline-approved': guess };
+      assert.is((await a.server.inject({ url: '/api/sms/settings', headers })).statusCode, 401);
+    }
+  });
+
   it('is left to the requester if the store cannot keep it', async (t) => {
     const { li, faults, change, approve, saved } = await open(t);
     faults.failing = /INTO pending_changes/;

@@ -390,7 +390,7 @@ export const messages = {
     zh: '正在应用更改。如超过三分钟仍无结果，请到相应页面核对设置。',
   },
   'approvalOutcome.lapsed': {
-    en: 'Not applied: the settings have changed since the request. The requester must make the change anew.',
+    en: 'Not applied: the settings have changed since the request. The requester must enter the change again.',
     zh: '未生效：申请提交后设置已有变动，申请人须重新修改并提交。',
   },
   'approvalOutcome.failed': {
